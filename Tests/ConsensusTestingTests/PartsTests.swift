@@ -138,8 +138,8 @@ final class PartsTests: XCTestCase {
     // Whoever lost power comes back.
     XCTAssertEqual(kinds.subtracting([.restart]), Set(configuration.faultKinds))
     XCTAssertTrue(3...30 ~= calm, "\(calm)")
-    // A tenth of the trials have only crashes.
-    XCTAssertTrue(35...70 ~= crashesAlone, "\(crashesAlone)")
+    // A twentieth of the trials have only crashes.
+    XCTAssertTrue(15...40 ~= crashesAlone, "\(crashesAlone)")
 
     // What is log-uniform stays in its range and reaches its ends.
     forEverySeed(count: 300) { draws in

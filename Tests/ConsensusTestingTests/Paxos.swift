@@ -11,6 +11,8 @@ struct Paxos: SimulatedNode {
     var forgetsPromises = false
     /// Proposes the client's value even where another may have been chosen already.
     var adoptsAnyValue = false
+    /// Accepts a value without raising its promise to that value's ballot.
+    var keepsPromiseOnAccept = false
   }
 
   struct Accepted: Hashable, Sendable {
@@ -23,15 +25,6 @@ struct Paxos: SimulatedNode {
     case promise(key: Int, ballot: UInt64, Accepted?)
     case accept(key: Int, Accepted)
     case accepted(key: Int, ballot: UInt64)
-
-    var kindName: String {
-      switch self {
-      case .prepare: "prepare"
-      case .promise: "promise"
-      case .accept: "accept"
-      case .accepted: "accepted"
-      }
-    }
 
     func combine(into digest: inout RunDigest) {
       digest.combine(bytes: kindName.utf8)
@@ -73,7 +66,7 @@ struct Paxos: SimulatedNode {
   private let options: Options
   private var acceptors: [Int: Acceptor] = [:]
   private var proposals: [Int: Proposal] = [:]
-  private var decided: [Int: Int64] = [:]
+  private(set) var decided: [Int: Int64] = [:]
   /// Answers that wait until what they say is durable.
   private var outbox: [(ticket: DiskTicket, payload: Payload, to: NodeID)] = []
   private static let log: FileName = "acceptor.log"
@@ -129,7 +122,8 @@ struct Paxos: SimulatedNode {
     _ key: Int, _ value: Accepted, _ from: NodeID, _ io: inout NodeIO<Payload>
   ) {
     guard value.ballot >= acceptors[key]?.promised ?? 0 else { return }
-    acceptors[key] = Acceptor(promised: value.ballot, accepted: value)
+    let promised = options.keepsPromiseOnAccept ? acceptors[key]?.promised ?? 0 : value.ballot
+    acceptors[key] = Acceptor(promised: promised, accepted: value)
     persist(key, then: .accepted(key: key, ballot: value.ballot), to: from, &io)
   }
 

@@ -22,7 +22,8 @@ final class ReportTests: XCTestCase {
     XCTAssertLessThanOrEqual(trial.clients.reduce(0) { $0 + $1.operations.count }, 8, "\(example)")
     XCTAssertLessThanOrEqual(trial.nodes, 5, "\(example)")
     let lines = example.description.split(separator: "\n", omittingEmptySubsequences: false)
-    XCTAssertLessThan(lines.count, 60, "\(example)")
+    XCTAssertFalse(example.description.contains("omitted"), "\(example)")
+    XCTAssertLessThan(lines.count, 100, "\(example)")
     for line in lines where !line.hasPrefix("saved") && !line.hasPrefix("rerun") {
       XCTAssertLessThanOrEqual(line.count, 80, String(line))
     }

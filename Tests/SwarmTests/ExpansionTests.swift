@@ -96,7 +96,7 @@ final class ExpansionTests: XCTestCase {
     XCTAssertEqual(try JSONDecoder().decode(SwarmProfile.self, from: data), .sample)
   }
 
-  private static let golden = "bcc46b738964c133e26396d8d22ad617"
+  private static let golden = "eb0faf953255bb5ed30bc77312a1d48e"
 
   private func name(of trigger: FaultTrigger) -> String {
     switch trigger {

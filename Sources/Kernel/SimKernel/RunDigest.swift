@@ -24,6 +24,11 @@
     combine(UInt64(bitPattern: value))
   }
 
+  /// Folds an integer of any other type in. Only its lowest 64 bits count.
+  @inlinable public mutating func combine(_ value: some BinaryInteger) {
+    combine(UInt64(truncatingIfNeeded: value))
+  }
+
   /// Folds bytes in, their number included.
   @inlinable public mutating func combine(bytes: some Collection<UInt8>) {
     combine(UInt64(bytes.count))

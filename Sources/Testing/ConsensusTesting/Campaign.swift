@@ -188,13 +188,24 @@ extension Campaign {
     investigation.traceFailure(shrinking: file == nil && surroundings.shrinks)
     let kept = file ?? save(investigation.example) ?? first.fixture
     if let old = first.fixture, old != kept { store?.remove(old) }
-    surroundings.keep(investigation.example.result.trace)
+    let tracePath = keepTrace(of: investigation.example)
     if run.trap?.isHang == false, !waiting.isEmpty {
       investigation.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw())
     }
     var example = investigation.example
     example.fixture = kept
+    example.tracePath = tracePath
+    example.downLimit = configuration.downLimit
     return example
+  }
+
+  /// Writes the trace if the user asked for it or the report omits steps, and returns its path.
+  private func keepTrace(of example: Counterexample) -> String? {
+    let steps = example.result.trace
+    guard !steps.isEmpty, surroundings.trace != nil || FailureReport(example).omitsSteps else {
+      return nil
+    }
+    return surroundings.keep(steps, named: "fedsim-\(example.result.digest).trace")
   }
 
   private func save(_ example: Counterexample) -> String? {

@@ -18,6 +18,10 @@ public struct Counterexample: Error, CustomStringConvertible {
   public var remarks: [String] = []
   /// The seed that draws the trial as it was before it was made smaller; nil if it was read.
   var seed: UInt64?
+  /// The file that has every step of `result`; nil if the report draws them all.
+  public var tracePath: String?
+  /// The test's limit on down nodes.
+  var downLimit: DownLimit?
 
   public init(
     finding: Finding, trial: Trial, result: RunResult, site: TestSite, fixture: String? = nil,

@@ -2,32 +2,52 @@ import FedsimSwarm
 
 /// The trials that `simulate` runs unless the configuration names another source.
 ///
-/// Half of the trials consist of episodes, in which all kinds of faults meet a partition. Of 20
-/// others, 11 follow a `FaultPattern`, four have only crashes and power failures, two follow a
-/// `SwarmRecipe`, and three have independent random faults. A trial whose faults the configuration
-/// rules out gets random faults of the allowed kinds instead. With `commands`, an operator acts in
-/// all of them.
+/// Of 20 trials, 15 follow a pattern of `EpisodeBuilder`, in which all kinds of faults meet
+/// partitions. The others follow a `FaultPattern` or a `SwarmRecipe`, or have only crashes or
+/// independent random faults. A trial whose faults the configuration rules out gets random faults
+/// of the allowed kinds instead. With `commands`, an operator acts in all of them.
 public struct DefaultTrialSource: TrialSource {
   public init() {}
 
+  /// Returns the pattern of the trial with this seed; nil if it has none of `EpisodeBuilder`.
+  static func pattern(seed: UInt64, _ configuration: SimulationConfiguration)
+    -> EpisodeBuilder.Pattern?
+  {
+    guard isForAll(configuration), EpisodeBuilder.suits(configuration) else { return nil }
+    var draws = Draws(seed: seed, .swarm, 22)
+    switch draws.below(20) {
+    case 0..<6: return .episodes
+    case 6..<8: return .flickeringLinks
+    case 8..<10: return .changeAfterRareMoment
+    case 10..<15: return .shortLeaderships
+    default: return nil
+    }
+  }
+
   public func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
     var draws = Draws(seed: seed, .swarm, 20)
-    let hasEpisodes =
-      draws.isOne(in: 2) && Self.isForAll(configuration) && EpisodeBuilder.suits(configuration)
+    let pattern = Self.pattern(seed: seed, configuration)
     var paced = configuration
-    if hasEpisodes {
+    if pattern != nil {
       // Some bugs need busy clients, and others a node that hears from none.
       paced.load.think = configuration.load.think * draws.pick([1, 2, 3, 10]) / 2
       paced.load.keys = draws.pick([1, configuration.load.keys])
     }
+    if pattern == .shortLeaderships {
+      // Each leadership needs a request. The fewest messages must go wrong in the smallest cluster.
+      paced.load.think = configuration.load.think / draws.pick([1, 2])
+      let smallest = max(configuration.members.lowerBound, min(3, configuration.members.upperBound))
+      if !draws.isOne(in: 4) { paced.members = smallest...smallest }
+    }
     var trial = Self.patternedTrial(seed: seed, paced)
+    if draws.isOne(in: 2) { trial.clients += Self.readers(of: trial, paced) }
     let commands = configuration.commands
     if !commands.isEmpty, configuration.spares == 0 {
       trial.nodes = min(NodeID.limit, max(trial.nodes, trial.members + draws.pick([1, 2, 2])))
     }
-    if hasEpisodes {
+    if let pattern {
       var builder = EpisodeBuilder(trial, configuration)
-      trial.faults = FaultPlan(builder.build())
+      trial.faults = FaultPlan(builder.build(pattern))
     }
     guard !commands.isEmpty else { return trial }
     let first = (trial.faults.faults.map(\.id).max() ?? 0) + 1

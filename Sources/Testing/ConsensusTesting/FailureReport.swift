@@ -1,7 +1,7 @@
 import FedsimText
 
-/// The report of a counterexample: verdict, how to see it again, the trial in words, and the end
-/// of the story. Under 60 lines of at most 80 columns, commands and paths aside.
+/// The report of a counterexample: verdict, how to see it again, the trial in words, and a
+/// diagram. Its lines have at most 80 columns, commands and paths aside.
 public struct FailureReport {
   private let example: Counterexample
 
@@ -18,9 +18,10 @@ public struct FailureReport {
   public var text: String {
     let place = isTest ? "\(example.site.fileID):\(example.site.line): " : ""
     var lines = Fold.lines(place + headline, most: 6) + [""]
-    lines += details.flatMap { Fold.lines($0, most: 2) }
+    lines += details.flatMap { Fold.lines($0, most: isUserInvariant ? 6 : 3) }
     lines += reproduction
     lines += example.remarks.flatMap { Fold.lines("note      " + $0, most: 3) }
+    lines += advice.flatMap { Fold.lines("note      " + $0, most: 4) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
     lines += story(height: min(30, max(8, 50 - lines.count)))
@@ -31,6 +32,41 @@ public struct FailureReport {
 
   /// Whether a test asked; else a command did, which says itself how to ask again.
   private var isTest: Bool { !example.site.filePath.isEmpty }
+
+  private var isUserInvariant: Bool { finding.invariant == Finding.userInvariant }
+
+  /// The settings that help if the protocol is correct, but makes other assumptions than Raft.
+  private var advice: [String] {
+    guard isTest else { return [] }
+    var notes: [String] = []
+    if Self.raftRules.contains(finding.invariant) {
+      notes.append(
+        "this is a rule of Raft; if your protocol does not promise it, add "
+          + "\"\(finding.invariant)\" "
+          + "to disabledInvariants")
+    }
+    if finding.kind == .liveness, example.downLimit == nil,
+      mostNodesDown * 2 >= example.trial.members
+    {
+      notes.append(
+        "\(mostNodesDown) of \(example.trial.nodes) nodes were down at once; if your protocol need "
+          + "not survive that, set downLimit")
+    }
+    return notes
+  }
+
+  /// The invariants that correct protocols of other kinds are known to break.
+  private static let raftRules: Set<String> = ["R3", "R4", "R5", "R8", "R10"]
+
+  private var mostNodesDown: Int {
+    var down = NodeSet()
+    return example.result.trace.reduce(0) { most, record in
+      guard let node = record.node else { return most }
+      if record.kind == .crash || record.kind == .halt { down.insert(node) }
+      if record.kind == .start { down.remove(node) }
+      return max(most, down.count)
+    }
+  }
 
   var headline: String {
     let first = finding.message.split(separator: "\n").first ?? ""
@@ -69,6 +105,7 @@ public struct FailureReport {
         lines.append("stack     rerun with FEDSIM_TRAPS=0 to get a stack trace")
       }
     }
+    if let path = example.tracePath { lines.append("trace     \(path)") }
     lines.append("signature \(finding.signature)")
     lines.append("digest    \(example.result.digest)")
     return lines
@@ -116,7 +153,9 @@ public struct FailureReport {
   /// Returns the time and the event at which `fault` began; nil if it is not tied to an event.
   private func moment(of fault: Fault, _ begin: TraceRecord) -> String? {
     guard begin.detail.isEmpty else { return "at \(begin.time.text), \(begin.detail)" }
-    guard case .at = fault.start else { return nil }
+    guard case .at = fault.start, begin.time - .zero > SimDuration(nanoseconds: 1) else {
+      return nil
+    }
     // The shrinker replaces a moment with its time, plus a nanosecond.
     let instant = example.result.trace.prefix(begin.number - 1).reversed()
       .prefix { begin.time - $0.time <= SimDuration(nanoseconds: 1) }
@@ -158,13 +197,26 @@ public struct FailureReport {
 
   private func story(height: Int) -> [String] {
     guard !example.result.trace.isEmpty else { return [] }
+    return diagram(compactHeight: height).lines + [lastStep].compactMap(\.self)
+      + SpaceTimeDiagram.legend
+  }
+
+  /// Whether the diagram omits steps of the trace.
+  var omitsSteps: Bool { !diagram(compactHeight: 8).isComplete }
+
+  /// A command draws a compact diagram, because `fedsim explain` shows more of a saved trial. So
+  /// does a test that fails for lack of progress, of which only the end is telling.
+  private func diagram(compactHeight: Int) -> SpaceTimeDiagram {
     var style = SpaceTimeDiagram.Style()
-    style.height = height
     style.hasColor = hasColor
     style.width = width
-    let diagram = SpaceTimeDiagram(
-      example.result.trace, of: finding, nodes: example.trial.nodes, style: style)
-    return diagram.lines + [lastStep].compactMap(\.self) + SpaceTimeDiagram.legend
+    let (trace, nodes) = (example.result.trace, example.trial.nodes)
+    guard isTest, finding.kind != .liveness, finding.kind != .nondeterminism else {
+      style.height = compactHeight
+      return SpaceTimeDiagram(trace, of: finding, nodes: nodes, style: style)
+    }
+    style.height = 100
+    return SpaceTimeDiagram(inDetail: trace, of: finding, nodes: nodes, style: style)
   }
 
   /// The event that broke the promise, which the diagram may have no sign for.

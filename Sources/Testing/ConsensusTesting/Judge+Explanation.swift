@@ -22,14 +22,37 @@ extension Judge {
       guard let refused else { return text + ", but no client wrote that value" }
       return text + ", although '\(refused.command)' from client \(refused.client) was rejected"
     }
-    let last = violation.longestOrder.last { index in
-      let write = history[index]
-      return write.input.written != nil && [.done, .swapped(true)].contains(write.output)
-        && write.returnedAt ?? .max < culprit.calledAt
-    }
+    let last = lastWrite(before: violation, history)
     guard let last, let newest = history[last].input.written, newest != value else {
       return text + ", which no valid order of the operations explains"
     }
     return text + ", although a write of \(newest) had completed before the read began"
+  }
+
+  /// Returns the operation with the wrong response, the last write that had completed before it,
+  /// and the write of the value that it saw or expected.
+  static func involvedOperations(
+    _ violation: Violation, _ history: [ClientOperation<ClientCommand, ClientReply>],
+    records: [OperationRecord]
+  ) -> [OperationRecord] {
+    let culprit = history[violation.culprit]
+    var values = [lastWrite(before: violation, history).flatMap { history[$0].input.written }]
+    if case .value(let value)? = culprit.output { values.append(value) }
+    if case .compareAndSwap(_, let expected, _) = culprit.input { values.append(expected) }
+    return records.filter { record in
+      guard record.command.key == culprit.input.key else { return false }
+      return record.client == culprit.client && record.calledAt.nanoseconds == culprit.calledAt
+        || record.command.written.map(values.contains) == true
+    }
+  }
+
+  private static func lastWrite(
+    before violation: Violation, _ history: [ClientOperation<ClientCommand, ClientReply>]
+  ) -> Int? {
+    violation.longestOrder.last { index in
+      let write = history[index]
+      return write.input.written != nil && [.done, .swapped(true)].contains(write.output)
+        && write.returnedAt ?? .max < history[violation.culprit].calledAt
+    }
   }
 }

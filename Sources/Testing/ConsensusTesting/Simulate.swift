@@ -8,6 +8,8 @@
 ///       }
 ///     }
 ///
+/// `invariants` are checked after every step, beside the built-in ones.
+///
 /// Seeds follow from the name of the test, so that a test meets the same trials every time.
 /// `FEDSIM_SEED` runs one seed, `FEDSIM_RUNS` another number of runs, `FEDSIM_FRESH=1` new seeds,
 /// `FEDSIM_SHARD=i/n` one share of the runs. `FEDSIM_TRACE=path` writes every step of a failing
@@ -31,6 +33,7 @@
 /// `#function`.
 @inlinable @discardableResult public func simulate<Node: SimulatedNode>(
   _ subject: Node.Type, options: Node.Options, runs: Int = 300,
+  invariants: [ClusterInvariant<Node>] = [],
   function: String = #function, fileID: String = #fileID, filePath: String = #filePath,
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
@@ -38,7 +41,8 @@
   configuration.handlesDiskErrors = Node.handlesDiskErrors
   configure(&configuration)
   return try simulate(
-    TrialRunner.of(subject, options: options, configuration), runs: runs, configuration,
+    TrialRunner.of(subject, options: options, configuration, invariants: invariants), runs: runs,
+    configuration,
     TestSite(function: function, fileID: fileID, filePath: filePath, line: line))
 }
 
@@ -48,6 +52,7 @@
 /// of the test.
 @inlinable @discardableResult public func replay<Node: SimulatedNode>(
   _ subject: Node.Type, options: Node.Options, fixture: String,
+  invariants: [ClusterInvariant<Node>] = [],
   function: String = #function, fileID: String = #fileID, filePath: String = #filePath,
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
@@ -55,7 +60,8 @@
   configuration.handlesDiskErrors = Node.handlesDiskErrors
   configure(&configuration)
   return try replay(
-    TrialRunner.of(subject, options: options, configuration), fixture: fixture, configuration,
+    TrialRunner.of(subject, options: options, configuration, invariants: invariants),
+    fixture: fixture, configuration,
     TestSite(function: function, fileID: fileID, filePath: filePath, line: line))
 }
 

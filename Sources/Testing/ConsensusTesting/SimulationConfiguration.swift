@@ -12,6 +12,13 @@ public struct SimulationConfiguration: Sendable {
   public var requiredPoints: [String] = []
   /// The checks of every run.
   public var checks: Checks = .all
+  /// The codes of single invariants that the protocol does not promise, such as "R8".
+  public var disabledInvariants: [String] = []
+  /// The limit on the nodes that are down or recovering at once; nil for none. A fault spares the
+  /// nodes whose crash would exceed it. A restarted node is recovering until its
+  /// `isRecoveringFromPeers` turns from true to false, or else until no fault has been active for
+  /// ten times `timescale`.
+  public var downLimit: DownLimit?
   /// Phase 1, in which faults strike.
   public var duration: SimDuration = .seconds(10)
   /// The time within which a healed cluster must answer.
@@ -91,6 +98,11 @@ extension SimulationConfiguration {
   /// The sizes of the clusters that its source draws, as far as that is known.
   var drawnMembers: ClosedRange<Int> { (source as? SwarmSource)?.profile.members ?? members }
 
+  /// Returns those of `invariants` that are not disabled.
+  @usableFromInline func enabled<Code: RawRepresentable<String>>(_ invariants: [Code]) -> [Code] {
+    invariants.filter { !disabledInvariants.contains($0.rawValue) }
+  }
+
   @usableFromInline var stormDetector: StormDetector? {
     let shortest = (source as? SwarmSource)?.profile.timescale.lowerBound ?? timescale
     return messageStormLimit.map { StormDetector(limit: $0, timescale: shortest) }
@@ -108,6 +120,16 @@ extension SimulationConfiguration {
     require(
       systemClockPause.map { .zero...(.seconds(3_600)) ~= $0 } ?? true,
       "systemClockPause must be 0 to 1 hour, or nil")
+    for code in disabledInvariants {
+      require(
+        Invariant(rawValue: code) != nil || ExtendedInvariant(rawValue: code) != nil,
+        "disabledInvariants has \"\(code)\", must have only codes as reports print them, "
+          + "such as \"R8\""
+      )
+    }
+    if case .nodes(let count)? = downLimit {
+      require(count >= 0, "downLimit is \(count) nodes, must be 0 or more")
+    }
     if let profile = (source as? SwarmSource)?.profile {
       require(
         commands.isEmpty, "commands has no effect with a SwarmSource; set the profile's commands")

@@ -61,23 +61,26 @@ struct Surroundings: Sendable {
 
   private static func flag(_ text: String) -> Bool? { ["0": false, "1": true][text] }
 
-  /// Writes the steps of a failing trial where they are wanted.
-  func keep(_ steps: [TraceRecord]) {
-    guard !steps.isEmpty, let file = traceFile() else { return }
-    try? file.write(contentsOf: Data(steps.map { "\($0)\n" }.joined().utf8))
+  /// Writes the steps of a failing trial where they are wanted, or else to the temporary folder.
+  /// Returns the path; nil if it cannot be written.
+  func keep(_ steps: [TraceRecord], named name: String) -> String? {
+    let path = trace ?? FileManager.default.temporaryDirectory.appending(path: name).path
+    let text = Data(steps.map { "\($0)\n" }.joined().utf8)
+    return (try? traceFile(at: path)?.write(contentsOf: text)) == nil ? nil : path
   }
 
   /// Writes each step at once, for a run that may not come to its end; nil if nobody asked.
   func tape() -> TraceBuffer? {
-    guard seed != nil, let file = traceFile() else { return nil }
+    guard seed != nil, let file = trace.flatMap(traceFile) else { return nil }
     return TraceBuffer { try? file.write(contentsOf: Data("\($0)\n".utf8)) }
   }
 
-  private func traceFile() -> FileHandle? {
-    guard let trace else { return nil }
-    try? Data().write(to: URL(fileURLWithPath: trace))
-    let file = FileHandle(forWritingAtPath: trace)
-    if file == nil { Self.announce("FEDSIM_TRACE is '\(trace)', which cannot be written") }
+  private func traceFile(at path: String) -> FileHandle? {
+    try? Data().write(to: URL(fileURLWithPath: path))
+    let file = FileHandle(forWritingAtPath: path)
+    if file == nil, trace != nil {
+      Self.announce("FEDSIM_TRACE is '\(path)', which cannot be written")
+    }
     return file
   }
 

@@ -16,41 +16,43 @@ public struct TrialRunner {
     self.body = body
   }
 
-  /// A runner for `subject`.
+  /// A runner for `subject`. It checks `invariants` beside the built-in ones.
   @inlinable public static func of<Node: SimulatedNode>(
-    _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration
+    _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration,
+    invariants: [ClusterInvariant<Node>] = []
   ) -> TrialRunner {
-    let invariants = configuration.budget == .beyond ? [] : configuration.checks.invariants
-    let pledges = configuration.checks.extendedInvariants
+    func runner<Observer: WorldObserver>(_ observer: @escaping (Trial) -> Observer) -> TrialRunner {
+      of(subject, options: options, configuration, invariants: invariants, watchedBy: observer)
+    }
+    let builtIn =
+      configuration.budget == .beyond ? [] : configuration.enabled(configuration.checks.invariants)
+    let pledges = configuration.enabled(configuration.checks.extendedInvariants)
+    let enabled = configuration.enabled(Invariant.allCases)
     let bound = configuration.clockBound
     let limits = configuration.steadyStateLimits ?? { _ in SteadyStateLimits() }
     let isPledged = configuration.budget != .beyond && !pledges.isEmpty
-    guard !invariants.isEmpty || isPledged || configuration.checks.contains(.store) else {
-      return of(subject, options: options, configuration) { _ in NoObserver() }
-    }
+    let hasStore = configuration.checks.contains(.store)
+    guard !builtIn.isEmpty || isPledged || hasStore else { return runner { _ in NoObserver() } }
     func safety(_ trial: Trial) -> RaftInvariants {
       RaftInvariants(
-        trial, clockBound: bound, only: invariants, pledges: pledges, limits: limits(trial))
+        trial, clockBound: bound, only: builtIn, pledges: pledges, limits: limits(trial))
     }
-    let hasStore = configuration.checks.contains(.store)
     guard configuration.checks.contains(.recovers), let deadline = configuration.electionDeadline
     else {
       return hasStore
-        ? of(subject, options: options, configuration) { BothObservers(safety($0), StoreOracle()) }
-        : of(subject, options: options, configuration, watchedBy: safety)
+        ? runner { BothObservers(safety($0), StoreOracle(only: enabled)) } : runner(safety)
     }
     func both(_ trial: Trial) -> BothObservers<RaftInvariants, LivenessInvariants> {
-      BothObservers(safety(trial), LivenessInvariants(trial, deadline: deadline(trial)))
+      BothObservers(
+        safety(trial), LivenessInvariants(trial, deadline: deadline(trial), only: enabled))
     }
-    return hasStore
-      ? of(subject, options: options, configuration) { BothObservers(both($0), StoreOracle()) }
-      : of(subject, options: options, configuration, watchedBy: both)
+    return hasStore ? runner { BothObservers(both($0), StoreOracle(only: enabled)) } : runner(both)
   }
 
   /// A runner for `subject` whose runs are watched by observers of one's own.
   @inlinable public static func of<Node: SimulatedNode, Observer: WorldObserver>(
     _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration,
-    watchedBy observer: @escaping (Trial) -> Observer
+    invariants: [ClusterInvariant<Node>] = [], watchedBy observer: @escaping (Trial) -> Observer
   ) -> TrialRunner {
     let stormDetector = configuration.stormDetector
     return TrialRunner(judge: Judge(configuration), subject: "\(Node.self)") {
@@ -61,6 +63,8 @@ public struct TrialRunner {
         toldTo: attendance.listener)
       world.attend(logListener: attendance.logListener, isCalledOff: attendance.isCalledOff)
       world.watchForStorms(with: stormDetector)
+      world.limitDownNodes(to: configuration.downLimit, timescale: configuration.timescale)
+      if !invariants.isEmpty { world.stateCheck = ClusterInvariant.check(invariants, in: trial) }
       return world.run()
     }
   }
@@ -111,6 +115,7 @@ public struct Judge: Sendable {
 
   public init(_ configuration: SimulationConfiguration) {
     checks = configuration.checks
+    if configuration.disabledInvariants.contains(Invariant.l2.rawValue) { checks.remove(.recovers) }
     searchLimit = configuration.searchLimit
     historyCheck = configuration.historyCheck
   }
@@ -153,12 +158,13 @@ public struct Judge: Sendable {
     case .violation(let violation):
       let culprit = history[violation.culprit]
       let time = SimTime(nanoseconds: culprit.returnedAt ?? result.endedAt.nanoseconds)
-      return .violation(
-        Finding(
-          .client, "Linearizability", site: culprit.input.siteName,
-          Self.explainViolation(violation, history, records: result.history) + "\n"
-            + violation.description,
-          at: time))
+      var finding = Finding(
+        .client, "Linearizability", site: culprit.input.siteName,
+        Self.explainViolation(violation, history, records: result.history) + "\n"
+          + violation.description,
+        at: time)
+      finding.operations = Self.involvedOperations(violation, history, records: result.history)
+      return .violation(finding)
     case .unknown(let states):
       return .undecided("the linearizability search reached its limit after \(states) states")
     case .linearizable: break
@@ -179,6 +185,9 @@ public struct Judge: Sendable {
     }
     let names = clients.map { "c\($0)" }.joined(separator: ", ")
     let limit = (trial.healing?.limit ?? .zero).text
+    let asked = clients.compactMap { client in
+      result.askedNodes[client].map { "\nSince then, c\(client) asked \($0)." }
+    }
     let late = trial.clients.first {
       clients.contains($0.id) && result.answeredLate.contains($0.id)
     }
@@ -189,7 +198,8 @@ public struct Judge: Sendable {
     return .violation(
       Finding(
         .liveness, "L2", site: "client",
-        "\(names) still had no response \(limit) after all faults had ended" + (hint ?? ""),
+        "\(names) still had no response \(limit) after all faults had ended" + asked.joined()
+          + (hint ?? ""),
         at: result.endedAt))
   }
 }

@@ -122,8 +122,7 @@ extension RaftInvariants {
   private mutating func install(_ node: NodeID, index: UInt64, term: UInt64) {
     let i = node.index
     guard index > 0, index <= EntryTree.highestIndex else { return }
-    ghost.nodes[i].hasLog = true
-    ghost.nodes[i].isRecovering = false
+    ghost.recordEndOfLog(i)
     ghost.nodes[i].installed = index
     ghost.nodes[i].commit = max(ghost.nodes[i].commit, index)
     let place =

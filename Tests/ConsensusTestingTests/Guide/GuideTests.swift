@@ -25,6 +25,16 @@ final class GuideTests: XCTestCase {
     print(summary)
   }
 
+  func testPaxos() throws {
+    let agreement = ClusterInvariant<Paxos>.always("agreement", showing: \.decided) { nodes in
+      nodes.allPairs { a, b in a.decided.allSatisfy { b.decided[$0] ?? $1 == $1 } }
+    }
+    try simulate(Paxos.self, options: .init(), runs: 10, invariants: [agreement]) {
+      $0.load = ClientLoad(keys: 20, putWeight: 0)
+      $0.load.writesOnce = true
+    }
+  }
+
   func testRegistersInPowerFailures() throws {
     try simulate(QuorumRegister.self, options: .init(), runs: 10) {
       $0.load.swapWeight = 0

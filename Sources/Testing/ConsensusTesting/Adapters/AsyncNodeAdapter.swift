@@ -8,7 +8,8 @@ public final class AsyncNodeAdapter<Node: AsyncSimulatedNode>: SimulatedNode {
   public typealias Options = Node.Options
 
   private let nodeIO: AsyncNodeIO<Node.Message>
-  private var node: Node?
+  /// The adapted node, of which an invariant can read the `nonisolated` members.
+  public private(set) var node: Node?
 
   private var runtime: AsyncNodeRuntime<Node.Message> { nodeIO.runtime }
 
@@ -41,6 +42,10 @@ public final class AsyncNodeAdapter<Node: AsyncSimulatedNode>: SimulatedNode {
 
   public var probe: ConsensusProbe? { runtime.barrier.isBlocked ? nil : runtime.probe }
 
+  public var isRecoveringFromPeers: Bool { runtime.isRecovering }
+
+  public var isInBlockingSync: Bool { runtime.barrier.isBlocked }
+
   public static var handlesDiskErrors: Bool { Node.handlesDiskErrors }
 
   public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
@@ -53,7 +58,10 @@ public final class AsyncNodeAdapter<Node: AsyncSimulatedNode>: SimulatedNode {
     runtime.run(with: &io) {
       spawn { [runtime] node in
         let probe = await node.probe
-        if runtime.executor.checkAccess() { runtime.probe = probe }
+        let isRecovering = await node.isRecoveringFromPeers
+        guard runtime.executor.checkAccess() else { return }
+        runtime.probe = probe
+        runtime.isRecovering = isRecovering
       }
     }
     runtime.barrier.hold(effectsOf: &io)

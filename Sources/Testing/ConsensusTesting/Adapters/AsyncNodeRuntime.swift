@@ -16,6 +16,7 @@ import FedsimSimKernel
   var barrier = SyncBarrier<AsyncNodeEnvelope<Message>>(blockingSyncs: [])
   /// The result of the node's latest probe.
   var probe: ConsensusProbe?
+  var isRecovering: Bool = false
   private var io: IO
   /// The index of a waiter is the key of its timer.
   private var waiters: [Waiter?] = []

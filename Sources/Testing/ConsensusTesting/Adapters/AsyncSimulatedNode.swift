@@ -25,6 +25,9 @@ public protocol AsyncSimulatedNode: Sendable {
   /// The node's state for the checks, read after each event once all tasks wait; nil by default.
   var probe: ConsensusProbe? { get async }
 
+  /// Whether the node is still regaining its state; see `SimulatedNode.isRecoveringFromPeers`.
+  var isRecoveringFromPeers: Bool { get async }
+
   /// Whether trials may fail the node's writes, syncs and reads. False by default.
   static var handlesDiskErrors: Bool { get }
 
@@ -41,6 +44,7 @@ public protocol AsyncSimulatedNode: Sendable {
 extension AsyncSimulatedNode {
   public func run() async throws {}
   public var probe: ConsensusProbe? { get async { nil } }
+  public var isRecoveringFromPeers: Bool { get async { false } }
   public static var handlesDiskErrors: Bool { false }
   public static var cancelsTasksAfterCrash: Bool { true }
   public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {

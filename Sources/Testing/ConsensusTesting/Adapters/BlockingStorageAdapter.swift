@@ -8,11 +8,12 @@ import FedsimHostileWorld
 /// The messages, replies, notes, timers and writes that follow a sync wait for it, and so do new
 /// events. A crash in between discards them. A failed sync halts the node, because its code has
 /// already continued. The node still receives a `.disk` event for each sync, which it may ignore.
-public struct BlockingStorageAdapter<Node: SimulatedNode>: SimulatedNode {
+@dynamicMemberLookup public struct BlockingStorageAdapter<Node: SimulatedNode>: SimulatedNode {
   public typealias Payload = Node.Payload
   public typealias Options = Node.Options
 
-  private var node: Node
+  /// The adapted node. An invariant can also read its properties directly from the adapter.
+  public private(set) var node: Node
   private var barrier = SyncBarrier<Payload>(blockingSyncs: nil)
 
   public init(
@@ -31,6 +32,12 @@ public struct BlockingStorageAdapter<Node: SimulatedNode>: SimulatedNode {
   public var probe: ConsensusProbe? { barrier.isBlocked ? nil : node.probe }
 
   public mutating func show() -> ConsensusProbe? { barrier.isBlocked ? nil : node.show() }
+
+  public var isRecoveringFromPeers: Bool { node.isRecoveringFromPeers }
+
+  public var isInBlockingSync: Bool { barrier.isBlocked }
+
+  public subscript<Value>(dynamicMember path: KeyPath<Node, Value>) -> Value { node[keyPath: path] }
 
   public static var handlesDiskErrors: Bool { Node.handlesDiskErrors }
 

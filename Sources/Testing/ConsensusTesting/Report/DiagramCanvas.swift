@@ -51,19 +51,20 @@ struct DiagramCanvas {
     write(from < to ? "o" + shaft + tip : tip + shaft + "o", at: min(from, to + 1), on: &line)
   }
 
-  /// Returns `line` with `caption` to the right of the columns. A long caption takes a second line.
+  /// Returns `line` with `caption` to the right of the columns. A long caption takes up to four
+  /// lines.
   func captioned(_ line: [Character], _ caption: String, signs: [Character]) -> [String] {
     let offset = Self.margin + nodes.count * columnWidth - 1
     let caption = terminalSafe(caption)
     var parts = [caption[...]]
-    if caption.count > width - offset,
-      let space = caption.prefix(max(0, width - offset + 1)).lastIndex(of: " ")
+    while parts.count < 4, let rest = parts.last, rest.count > width - offset,
+      let space = rest.prefix(max(0, width - offset + 1)).dropFirst(2).lastIndex(of: " ")
     {
-      parts = [caption[..<space], " " + caption[space...]]
+      parts.replaceSubrange((parts.count - 1)..., with: [rest[..<space], " " + rest[space...]])
     }
     var continuation = self.line(at: .zero, signs: signs)
     write(String(repeating: " ", count: Self.margin), at: 0, on: &continuation)
-    return zip(parts, [line, continuation]).map { part, line in
+    return zip(parts, [line] + parts.map { _ in continuation }).map { part, line in
       var line = line
       write(String(part), at: offset, on: &line)
       while line.last == " " { line.removeLast() }

@@ -4,10 +4,14 @@ struct DiagramRows {
   struct Row {
     var lines: [String]
     var relevance: Relevance
+    /// The number of the record.
+    var number: Int
   }
 
   private let canvas: DiagramCanvas
   private let focus: ViolationFocus
+  /// Nil in a compact diagram, which omits the messages that a node sends to itself.
+  private let detail: DiagramDetail?
   private var rows: [Row] = []
   private var signs: [Character]
   /// The repeated messages since the last row.
@@ -17,7 +21,8 @@ struct DiagramRows {
   /// The numbers of the send records whose message arrives twice.
   private var duplicated: Set<Int> = []
 
-  init(canvas: DiagramCanvas, focus: ViolationFocus) {
+  init(canvas: DiagramCanvas, focus: ViolationFocus, detail: DiagramDetail? = nil) {
+    self.detail = detail
     self.canvas = canvas
     self.focus = focus
     signs = Array(repeating: "|", count: canvas.nodes.count)
@@ -53,7 +58,7 @@ struct DiagramRows {
 
   private mutating func addMessage(_ record: TraceRecord) {
     guard let node = record.node, let peer = record.peer, let to = canvas.offset(of: node),
-      let from = canvas.offset(of: peer), from != to
+      let from = canvas.offset(of: peer), from != to || detail != nil
     else { return }
     let isLost = record.kind == .lost
     let kind = isLost ? String(record.text.prefix { $0 != ":" }) : record.text
@@ -61,16 +66,30 @@ struct DiagramRows {
       kind + (duplicated.contains(record.cause) ? "!" : "")
       + (record.detail.isEmpty ? "" : " \(record.detail)")
     let message = (peer, node, isLost ? "x" + caption : caption)
-    let relevance = focus.relevance(of: record)
-    guard relevance > .low || !seen.contains(where: { $0 == message }) else {
+    let relevance = relevance(of: record)
+    let isTwin = detail != nil && duplicated.contains(record.cause)
+    guard relevance > .low || isTwin || !seen.contains(where: { $0 == message }) else {
       if !isLost { repeated = ((repeated?.count ?? 0) + 1, record.time) }
       return
     }
     flushRepeats()
     seen = seen.suffix(64) + [message]
     var line = canvas.line(at: record.time, signs: signs)
-    canvas.arrow(from: from, to: to, isLost: isLost, on: &line)
-    rows.append(Row(lines: canvas.captioned(line, caption, signs: signs), relevance: relevance))
+    if from == to {
+      canvas.write("o", at: to, on: &line)
+    } else {
+      canvas.arrow(from: from, to: to, isLost: isLost, on: &line)
+    }
+    let sent = detail?.lateSends[record.number].map { ", sent at \($0.seconds(decimals: 3))" }
+    append(canvas.captioned(line, caption + (sent ?? ""), signs: signs), for: record)
+  }
+
+  private func relevance(of record: TraceRecord) -> Relevance {
+    detail?.relevance(of: record) ?? focus.relevance(of: record)
+  }
+
+  private mutating func append(_ lines: [String], for record: TraceRecord) {
+    rows.append(Row(lines: lines, relevance: relevance(of: record), number: record.number))
   }
 
   /// Adds a row with `mark` in the node's column. `sign` replaces the node's line from then on.
@@ -86,21 +105,22 @@ struct DiagramRows {
     var line = canvas.line(at: record.time, signs: signs)
     canvas.write(mark, at: offset, on: &line)
     let lines = canvas.captioned(line, caption.map { "\(node) \($0)" } ?? "", signs: signs)
-    rows.append(Row(lines: lines, relevance: focus.relevance(of: record)))
+    append(lines, for: record)
   }
 
   private mutating func addBanner(_ record: TraceRecord, _ text: String) {
     flushRepeats()
     seen.removeAll()
-    rows.append(
-      Row(lines: [canvas.banner(text, at: record.time)], relevance: focus.relevance(of: record)))
+    append([canvas.banner(text, at: record.time)], for: record)
   }
 
   private mutating func flushRepeats() {
-    guard let (count, time) = repeated.take(), count > 3 else { return }
+    guard let (count, time) = repeated.take(), count > 3 || detail != nil else { return }
     let line = canvas.line(at: time, signs: signs)
     rows.append(
       Row(
-        lines: canvas.captioned(line, "\(count) repeated messages", signs: signs), relevance: .low))
+        lines: canvas.captioned(
+          line, "\(count) repeated message\(count == 1 ? "" : "s")", signs: signs), relevance: .low,
+        number: rows.last?.number ?? 0))
   }
 }

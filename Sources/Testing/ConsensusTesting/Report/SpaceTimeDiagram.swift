@@ -14,12 +14,14 @@ public struct SpaceTimeDiagram {
   }
 
   public let lines: [String]
+  /// Whether no row was omitted for lack of room.
+  let isComplete: Bool
 
   /// The key to the symbols in diagrams and violation messages.
   package static let legend: [String] = [
     "legend    F2 follower in term 2 (P pre-candidate, C candidate, L leader,",
     "          N learner), c1 client, f1 fault, k1 key, 5@2 index 5 in term 2,",
-    "          o--> delivered, o--x lost, ! duplicated, [3] three elements,",
+    "          o--> delivered, o--x lost, o to itself, ! duplicated, [3] 3 items,",
     "          + step of a node, * fault or result, # disk error, z paused, . down",
   ]
 
@@ -40,6 +42,29 @@ public struct SpaceTimeDiagram {
     if hidden > 0 {
       lines.append("  \(hidden) of \(nodes) nodes omitted (not involved)")
     }
+    self.lines = style.hasColor ? lines.map(Self.coloured) : lines
+    isComplete = left == 0
+  }
+
+  /// Draws a run whole if that takes at most twice `style.height` lines. Of a longer one, it draws
+  /// the steps that led to the violation, and marks each gap.
+  init(inDetail trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style) {
+    let detail = DiagramDetail(finding, in: trace)
+    let canvas = DiagramCanvas(
+      nodes: Self.columns(detail.records, finding, nodes), width: min(200, max(40, style.width)))
+    var builder = DiagramRows(canvas: canvas, focus: detail.focus, detail: detail)
+    for record in detail.records { builder.add(record) }
+    let rows = builder.finished()
+    isComplete = rows.reduce(0) { $0 + $1.lines.count } <= style.height * 2
+    let chosen = isComplete ? Array(rows.indices) : detail.select(from: rows, height: style.height)
+    var lines = [canvas.header]
+    for (previous, index) in zip([-1] + chosen, chosen) {
+      let gap = index - previous - 1
+      if gap > 0 { lines.append("  ... \(gap) \(gap == 1 ? "step" : "steps") omitted") }
+      lines += rows[index].lines
+    }
+    let hidden = nodes - canvas.nodes.count
+    if hidden > 0 { lines.append("  \(hidden) of \(nodes) nodes omitted") }
     self.lines = style.hasColor ? lines.map(Self.coloured) : lines
   }
 

@@ -9,7 +9,7 @@ struct ViolationFocus {
   private let finding: Finding
   /// The numbers of the notes to draw, and of the events whose handlers made them.
   private var selected: Set<Int> = []
-  private var indexes: [UInt64] = []
+  private(set) var indexes: [UInt64] = []
   private var terms: [UInt64] = []
 
   init(_ finding: Finding, in records: [TraceRecord]) {

@@ -1,20 +1,35 @@
 /// A one-line summary of a message's fields, found by reflection: "term=2 entries[3] commit=4".
+/// A client's request is shown as its command, in parentheses.
 struct FieldSummary {
   private var fields: [String] = []
   private static let maximumFields = 8
   /// The nesting depth at which fields are skipped. It also ends cycles of references.
   private static let maximumDepth = 5
 
-  init(of value: Any) { add(value, label: "", depth: 0) }
+  init(of value: Any, depth: Int = 0) { add(value, label: "", depth: depth) }
 
   var text: String { fields.joined(separator: " ") }
 
+  private static func command(_ value: Any) -> ClientCommand? {
+    (value as? ClientRequest)?.command ?? value as? ClientCommand
+  }
+
   private mutating func add(_ value: Any, label: String, depth: Int) {
     guard fields.count < Self.maximumFields, depth <= Self.maximumDepth else { return }
+    if let command = Self.command(value) { return fields.append("(\(command))") }
     let mirror = Mirror(reflecting: value)
     switch mirror.displayStyle {
     // The order of a set's or dictionary's elements differs between processes.
-    case .collection, .set, .dictionary: fields.append("\(label)[\(mirror.children.count)]")
+    case .set, .dictionary: fields.append("\(label)[\(mirror.children.count)]")
+    case .collection:
+      fields.append("\(label)[\(mirror.children.count)]")
+      // Readers follow a request through the entries that carry it.
+      guard mirror.children.count <= 2 else { return }
+      for child in mirror.children {
+        fields += FieldSummary(of: child.value, depth: depth + 1).fields.filter {
+          $0.hasPrefix("(")
+        }
+      }
     case .optional, .enum:
       for child in mirror.children { add(child.value, label: label, depth: depth + 1) }
     default:

@@ -9,8 +9,9 @@ public protocol SimPayload: Sendable {
   /// Bytes on the wire, for links of limited bandwidth. 64 by default.
   var wireBytes: Int { get }
 
-  /// The kind of the message, such as "append": message filters and diagrams go by it. "message" by
-  /// default.
+  /// The kind of the message, such as "append": diagrams show it, and faults aim at it. By
+  /// default, reflection finds the name of the message's enum case, or of its first field that is
+  /// an enum; other messages are called "message". For a struct, your own implementation is faster.
   var kindName: String { get }
 
   /// The fields that diagrams and traces show after `kindName`, such as "term=2 index=5". By
@@ -25,7 +26,7 @@ public protocol SimPayload: Sendable {
 
 extension SimPayload {
   @inlinable public var wireBytes: Int { 64 }
-  @inlinable public var kindName: String { "message" }
+  public var kindName: String { MessageKind.name(of: self) }
   public var traceDetail: String { FieldSummary(of: self).text }
   @inlinable public func damaged(by bits: UInt64) -> Self? { nil }
 }

@@ -28,6 +28,14 @@ public protocol SimulatedNode {
   /// for the call.
   mutating func show() -> ConsensusProbe?
 
+  /// Whether the node has restarted and has not yet regained its state from the others. Only a
+  /// test with a `DownLimit` asks. It is false by default.
+  var isRecoveringFromPeers: Bool { get }
+
+  /// Whether the node's handler has not yet returned from a sync, so that its state must not be
+  /// checked. Only adapters implement it.
+  var isInBlockingSync: Bool { get }
+
   /// Whether the node handles `DiskOutcome.failed`, for example with `io.halt`. If it is true,
   /// default trials also fail writes, syncs and reads. It is false by default.
   static var handlesDiskErrors: Bool { get }
@@ -39,6 +47,8 @@ public protocol SimulatedNode {
 
 extension SimulatedNode {
   @inlinable public var probe: ConsensusProbe? { nil }
+  @inlinable public var isRecoveringFromPeers: Bool { false }
+  @inlinable public var isInBlockingSync: Bool { false }
   @inlinable public static var handlesDiskErrors: Bool { false }
   @inlinable public mutating func show() -> ConsensusProbe? { probe }
   @inlinable public static func set(

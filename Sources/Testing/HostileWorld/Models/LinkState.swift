@@ -28,6 +28,7 @@ struct LinkConditions: Sendable {
   var isClogged = false
   /// Kinds of messages that do not pass.
   var filtered: [String] = []
+  var flickers: [Flicker] = []
 }
 
 /// One directed link: its conditions and how far it has come.
@@ -67,9 +68,11 @@ struct LinkConditions: Sendable {
     @usableFromInline var reason = ""
   }
 
-  /// Sends the next message, of `bytes` bytes.
+  /// Sends the next message, of `bytes` bytes. `missesBroadcast` says that a partial broadcast
+  /// would omit this link.
   mutating func send(
-    bytes: Int, kind: @autoclosure () -> String, at now: SimTime, plan shape: QuantileTable
+    bytes: Int, kind: @autoclosure () -> String, at now: SimTime, plan shape: QuantileTable,
+    missesBroadcast: Bool
   ) -> Passage {
     let number = count
     count += 1
@@ -81,6 +84,13 @@ struct LinkConditions: Sendable {
       conditions.corruptPPM > 0 && chance(conditions.corruptPPM, .networkCorrupt, number)
     if isDamaged, !conditions.isTrusting { return Passage(reason: "corrupt") }
     var start = now.nanoseconds
+    for flicker in conditions.flickers where flicker.scope != .broadcasts || missesBroadcast {
+      guard let end = flicker.endOfFailure(of: from << 8 | to, kind: kind, at: now) else {
+        continue
+      }
+      guard flicker.holds else { return Passage(reason: "cut") }
+      start = max(start, end)
+    }
     if conditions.lossPPM > 0, isLost(number) {
       guard conditions.isOrdered else { return Passage(reason: "loss") }
       start += Self.retransmission

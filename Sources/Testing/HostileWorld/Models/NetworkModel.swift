@@ -9,10 +9,16 @@ import FedsimSimKernel
   private let regions: [Int]
   /// Sets of regions that are cut off from the others, for clients.
   private var cutRegions: [[Int]] = []
+  /// The number of other members that make a quorum with a sender.
+  private let quorumPeers: Int
+  private var partialBroadcasts: Flicker?
+  /// The nodes to which the present step sends; empty unless broadcasts are partial.
+  private var receivers = NodeSet()
 
   init(_ trial: Trial) {
     plan = trial.network
     count = trial.nodes
+    quorumPeers = trial.members / 2
     shape = trial.network.shape.table
     regions = (0..<trial.nodes).map { trial.network.region(of: NodeID($0)) }
     links.reserveCapacity(count * count)
@@ -35,14 +41,39 @@ import FedsimSimKernel
   @usableFromInline mutating func send(
     from: NodeID, to: NodeID, bytes: Int, kind: @autoclosure () -> String, at now: SimTime
   ) -> LinkState.Passage {
-    links[from.index * count + to.index].send(bytes: bytes, kind: kind(), at: now, plan: shape)
+    let misses = !receivers.isEmpty && missesBroadcast(from: from, to: to, kind: kind(), at: now)
+    return links[from.index * count + to.index].send(
+      bytes: bytes, kind: kind(), at: now, plan: shape, missesBroadcast: misses)
   }
+
+  /// Returns whether `to` is beyond a bare quorum of the receivers that `from` can reach.
+  private func missesBroadcast(
+    from: NodeID, to: NodeID, kind: @autoclosure () -> String, at now: SimTime
+  ) -> Bool {
+    guard let flicker = partialBroadcasts, receivers.count > quorumPeers else { return false }
+    let open = (0..<count).map { NodeID($0) }.filter {
+      $0 != from && receivers.contains($0) && obstacle(from: from, to: $0) == 0
+    }
+    return open.count > quorumPeers
+      && !flicker.reaches(to, among: open, count: quorumPeers, kind: kind(), at: now)
+  }
+
+  /// Notes the nodes to which one step sends. Call it before the first of its messages.
+  @usableFromInline mutating func prepare<Payload>(
+    for effects: ContiguousArray<NodeEffect<Payload>>
+  ) {
+    receivers = NodeSet()
+    for case .send(_, let to) in effects { receivers.insert(to) }
+  }
+
+  /// Whether each step must call `prepare`.
+  @usableFromInline var hasPartialBroadcasts: Bool { partialBroadcasts != nil }
 
   /// Whether a message that is about to arrive is stopped: 0 no, 1 lost, 2 held back.
   @usableFromInline func obstacle(from: NodeID, to: NodeID) -> Int {
     guard from != to else { return 0 }
-    let conditions = links[from.index * count + to.index].conditions
-    return conditions.isCut ? 1 : conditions.isClogged ? 2 : 0
+    let link = from.index * count + to.index
+    return links[link].conditions.isCut ? 1 : links[link].conditions.isClogged ? 2 : 0
   }
 
   /// Messages that a link has carried or lost.
@@ -59,6 +90,10 @@ import FedsimSimKernel
   /// Takes the conditions of all links from the plan and the faults in force.
   mutating func refresh(_ active: [ActiveFault]) {
     cutRegions.removeAll()
+    partialBroadcasts = active.lazy.compactMap { Flicker($0.fault) }.first {
+      $0.scope == .broadcasts
+    }
+    receivers = NodeSet()
     for from in 0..<count {
       for to in 0..<count where from != to {
         var conditions = self.conditions(from, to)
@@ -66,7 +101,8 @@ import FedsimSimKernel
         links[from * count + to].conditions = conditions
       }
     }
-    for entry in active where entry.fault.kind == .cut && entry.hitsClients {
+    for entry in active where entry.fault.kind == .cut && entry.hitsClients && !entry.fault.flickers
+    {
       if case .regions(let regions) = entry.fault.target { cutRegions.append(regions) }
     }
   }
@@ -98,6 +134,8 @@ extension Fault {
       let rate = number(.bytesPerSecond)
       link.bytesPerSecond = link.bytesPerSecond == 0 ? rate : min(rate, link.bytesPerSecond)
       link.queueBytes = number(.queueBytes)
+    case .cut where flickers, .clog where flickers:
+      if let flicker = Flicker(self) { link.flickers.append(flicker) }
     case .cut: link.isCut = true
     case .clog, .swizzle: link.isClogged = true
     case .filter: link.filtered += words

@@ -14,6 +14,9 @@ public struct ClientScript: Hashable, Sendable, Codable {
   /// time, where others give up. The subject must know sessions.
   public var hasSession: Bool
   public var operations: [PlannedOperation]
+  /// Whether it stays with its node even if that is silent or refuses, and leaves only for a leader
+  /// that the node names. It stops when the faults end, and no time limit applies to it.
+  public var isSticky: Bool = false
 
   public init(
     id: Int, region: Int = 0, first: NodeID = NodeID(0), timeout: SimDuration = .seconds(1),
@@ -33,7 +36,7 @@ public struct ClientScript: Hashable, Sendable, Codable {
   private enum CodingKeys: String, CodingKey {
     case id, region, first
     case timeout = "timeoutNs"
-    case hasSession, operations
+    case hasSession, isSticky, operations
   }
 
   public init(from decoder: any Decoder) throws {
@@ -43,6 +46,7 @@ public struct ClientScript: Hashable, Sendable, Codable {
     first = try container.decode(NodeID.self, forKey: .first)
     timeout = try container.decode(SimDuration.self, forKey: .timeout)
     hasSession = try container.decodeIfPresent(Bool.self, forKey: .hasSession) ?? false
+    isSticky = try container.decodeIfPresent(Bool.self, forKey: .isSticky) ?? false
     operations = try container.decode([PlannedOperation].self, forKey: .operations)
   }
 
@@ -53,6 +57,7 @@ public struct ClientScript: Hashable, Sendable, Codable {
     try container.encode(first, forKey: .first)
     try container.encode(timeout, forKey: .timeout)
     if hasSession { try container.encode(true, forKey: .hasSession) }
+    if isSticky { try container.encode(true, forKey: .isSticky) }
     try container.encode(operations, forKey: .operations)
   }
 }

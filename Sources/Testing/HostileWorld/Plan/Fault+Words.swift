@@ -8,15 +8,32 @@ extension Fault: CustomStringConvertible {
   package func text(moment: String?) -> String {
     var text = "\(title) \(target)"
     if !words.isEmpty { text += " [" + words.joined(separator: " ") + "]" }
-    let named = numbers.entries.filter { $0.parameter != .moment }.map {
+    let unnamed: [FaultParameter] =
+      [.moment] + (flickers ? [.periodNs, .phaseNs, .ratePPM, .scope] : [])
+    var named = numbers.entries.filter { !unnamed.contains($0.parameter) }.map {
       kind == .cut && $0.parameter == .count ? "burst of \($0.value) requests" : Self.text(of: $0)
+    }
+    if flickers {
+      let period = SimDuration(nanoseconds: number(.periodNs)).text
+      let subject =
+        switch FlickerScope(rawValue: number(.scope)) {
+        case .kinds: "each kind of message on each link"
+        case .broadcasts: "broadcasts beyond a bare quorum"
+        default: "each link on its own"
+        }
+      named.append("\(subject), in \(number(.ratePPM) / 10_000)% of the periods of \(period)")
     }
     if !named.isEmpty { text += " (" + named.joined(separator: ", ") + ")" }
     if let moment {
       text += " " + moment
     } else if let selector = numbers[.moment], selector != 0 {
-      text +=
-        " \(start), waiting for \(selector < MomentLog.firstPoint ? "a rare moment" : "a point")"
+      let awaited =
+        switch selector {
+        case MomentLog.response: "a response"
+        case MomentLog.firstPoint...: "a point"
+        default: "a rare moment"
+        }
+      text += " \(start), waiting for \(awaited)"
     } else {
       text += " \(start)"
     }

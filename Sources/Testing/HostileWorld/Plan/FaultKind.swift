@@ -60,6 +60,12 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case hasty
   /// Other than 0: from its start, the fault waits for a moment. See `Fault.waitingForRareMoment`.
   case moment
+  /// Other than 0: links fail in some periods of this length. See `Fault.flickering`.
+  case periodNs
+  /// The shift of those periods.
+  case phaseNs
+  /// What fails on its own in those periods: see `FlickerScope`.
+  case scope
 
   public static func < (a: FaultParameter, b: FaultParameter) -> Bool { a.rawValue < b.rawValue }
 }
@@ -112,6 +118,10 @@ extension FaultKind {
       FaultRule.Number(parameter: parameter, range: range, byDefault: byDefault)
     }
     let crash = [number(.power, 0...1, 1), number(.garbage, 0...1), number(.wipe, 0...1)]
+    let flicker = [
+      number(.periodNs, ns), number(.ratePPM, ppm, 300_000), number(.scope, 0...2),
+      number(.phaseNs, ns),
+    ]
     switch self {
     case .delay:
       return links(
@@ -138,8 +148,8 @@ extension FaultKind {
           number(.bytesPerSecond, 1...1_000_000_000_000, 1_000_000),
           number(.queueBytes, 0...1_000_000_000_000, 1_000_000),
         ])
-    case .cut: return links("all messages are dropped", [number(.count, 0...1_000)])
-    case .clog: return links("messages are held, then released all at once", [])
+    case .cut: return links("all messages are dropped", [number(.count, 0...1_000)] + flicker)
+    case .clog: return links("messages are held, then released all at once", flicker)
     case .swizzle:
       return nodes(
         "traffic is held for one node after another, then released in a different order",

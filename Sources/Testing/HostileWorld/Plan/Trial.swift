@@ -24,6 +24,9 @@ public struct Trial: Hashable, Sendable {
   /// Events after which a run ends undecided.
   public var eventLimit: UInt64
   public var ties: TieOrder
+  /// The rules by which the trial runs. It is 1 for a trial that fedsim 0.4 or earlier saved, whose
+  /// clients follow every hint and whose faults do not know the default names of messages.
+  @usableFromInline package var revision: Int = 2
 
   public init(
     seed: UInt64, nodes: Int = 3, members: Int? = nil, network: NetworkPlan = NetworkPlan(),
@@ -198,7 +201,7 @@ extension Trial: Codable {
   private enum CodingKeys: String, CodingKey {
     case seed, nodes, members, network, disk, options, clients, faults, budget
     case duration = "durationNs"
-    case healing, eventLimit, ties
+    case healing, eventLimit, ties, revision
   }
 
   public init(from decoder: any Decoder) throws {
@@ -216,6 +219,6 @@ extension Trial: Codable {
     healing = try container.decodeIfPresent(HealingPlan.self, forKey: .healing)
     eventLimit = try container.decodeIfPresent(UInt64.self, forKey: .eventLimit) ?? eventLimit
     ties = try container.decodeIfPresent(TieOrder.self, forKey: .ties) ?? ties
+    revision = try container.decodeIfPresent(Int.self, forKey: .revision) ?? 1
   }
-
 }

@@ -1,7 +1,7 @@
 import FedsimSimKernel
 
-/// A client in a run: one call at a time. It asks a node, follows hints, asks the next node when
-/// it is refused, and gives up after its timeout; an unknown outcome retires its process. Under a
+/// A client in a run: one call at a time. It asks one node after another (see `ClientRoute`),
+/// and gives up after its timeout; an unknown outcome retires its process. Under a
 /// session it asks again instead, until there is an answer or the session ends.
 @usableFromInline struct ClientState: Sendable {
   @usableFromInline let script: ClientScript
@@ -9,6 +9,13 @@ import FedsimSimKernel
   @usableFromInline var position = 0
   /// The node to ask.
   @usableFromInline var node: NodeID
+  @usableFromInline var route = ClientRoute()
+  /// Whether part of the present timeout had passed when the client turned to `node`.
+  @usableFromInline var hasMoved = false
+  /// The factor on its timeout. After the faults, it doubles with each response that comes too
+  /// late, up to eight, so that the client's impatience does not keep a slow cluster from serving
+  /// it.
+  @usableFromInline var patience: Int64 = 1
   /// Processes so far.
   @usableFromInline var retired = 0
   @usableFromInline var sequence = 0

@@ -34,6 +34,15 @@ extension Fault {
     fault.numbers[.moment] = MomentLog.selector(ofPoint: fnv1a(bytes: point.utf8))
     return fault
   }
+
+  /// Returns this fault so that, from its start, it waits until a node serves a client's request.
+  /// The target `.trigger` is that node. A cut also drops the messages that are already in flight,
+  /// so the node may be the only one to know the outcome.
+  public func waitingForResponse() -> Fault {
+    var fault = self
+    fault.numbers[.moment] = MomentLog.response
+    return fault
+  }
 }
 
 /// The kinds of moments that a run has had, and the faults that wait for one.
@@ -47,6 +56,9 @@ struct MomentLog: Sendable {
   /// The selectors from this one on name a single point.
   static let firstPoint: Int64 = 1 << 32
 
+  /// The selector of a response to a client, which is beyond those of all points.
+  static let response: Int64 = 1 << 33
+
   static func selector(ofPoint name: UInt64) -> Int64 { firstPoint + Int64(name & 0xFFFF_FFFF) }
 
   /// Returns whether a fault whose start has come must wait for a moment.
@@ -54,6 +66,14 @@ struct MomentLog: Sendable {
     guard selector != 0, !released.contains(where: { $0.fault == fault }) else { return false }
     if !waiting.contains(where: { $0.fault == fault }) { waiting.append((fault, selector)) }
     return true
+  }
+
+  /// Returns the faults that have waited for a response.
+  mutating func recordResponse() -> [Int] {
+    guard !waiting.isEmpty else { return [] }
+    let due = waiting.filter { $0.selector == Self.response }.map(\.fault)
+    waiting.removeAll { $0.selector == Self.response }
+    return due
   }
 
   /// Counts a moment, and returns the faults that have waited for it. Each responds to only some
@@ -96,14 +116,21 @@ extension World {
     if watchesMoments { reach(.reaching, name, on: node) }
   }
 
-  /// Begins the faults that have waited for this moment. A crash at a step is armed at once, so
-  /// that it can strike between two writes of the present handler.
+  @usableFromInline mutating func reachResponse(on node: NodeID) {
+    release(faults.moments.recordResponse(), by: node) { "answered a client" }
+  }
+
   private mutating func reach(
     _ action: MomentAction, key: UInt64, on node: NodeID, name: () -> String
   ) {
-    for index in faults.moments.record(action, key) {
-      faults.moments.released.append(
-        (index, recorder.isOn ? "when \(node) \(action.verb) \(name())" : ""))
+    release(faults.moments.record(action, key), by: node) { "\(action.verb) \(name())" }
+  }
+
+  /// Begins the faults that have waited for this moment. A crash at a step is armed at once, so
+  /// that it can strike between two writes of the present handler.
+  private mutating func release(_ due: [Int], by node: NodeID, moment: () -> String) {
+    for index in due {
+      faults.moments.released.append((index, recorder.isOn ? "when \(node) \(moment())" : ""))
       if trial.faults.faults[index].kind == .crashAtStep {
         begin(index, trigger: node)
       } else {

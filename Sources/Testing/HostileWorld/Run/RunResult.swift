@@ -28,6 +28,8 @@ public struct RunResult: Sendable {
   package var arrivals: [Arrival] = []
   /// The clients that gave up a call of phase 2 whose answer came afterwards.
   package var answeredLate: Set<Int> = []
+  /// For each client that was not served after the faults, the nodes that it asked, in words.
+  package var askedNodes: [Int: String] = [:]
   /// The last probe of each node; nil for one that is down or shows nothing.
   public var probes: [ConsensusProbe?]
   /// The last configuration of voters that each node reported; nil for none.
@@ -82,6 +84,8 @@ public struct OperationRecord: Hashable, Sendable {
   public var node: NodeID?
   /// The place in the subject's own order, if it told.
   public var logIndex: UInt64?
+  /// Whether the client stays with its node; see `ClientScript.isSticky`.
+  @usableFromInline package var isSticky: Bool = false
 
   public init(id: RequestID, client: Int, command: ClientCommand, calledAt: SimTime) {
     self.id = id

@@ -33,6 +33,8 @@ public struct TraceRecord: Hashable, Sendable {
   public var detail: String = ""
   /// The observation that a note reports; nil for other records.
   package var observation: NodeObservation?
+  /// Whether it is an answer or a result which says that the request had no effect.
+  package var isRefusal: Bool = false
 
   public init(
     number: Int, time: SimTime, kind: Kind, node: NodeID? = nil, peer: NodeID? = nil,
@@ -86,12 +88,13 @@ public struct TraceRecorder: Sendable {
   @usableFromInline @discardableResult mutating func add(
     _ kind: TraceRecord.Kind, at time: SimTime, node: NodeID? = nil, peer: NodeID? = nil,
     client: Int? = nil, cause: Int = 0, _ text: String = "", detail: String = "",
-    observation: NodeObservation? = nil
+    observation: NodeObservation? = nil, isRefusal: Bool = false
   ) -> Int {
     var record = TraceRecord(
       number: records.count + 1, time: time, kind: kind, node: node, peer: peer, client: client,
       cause: cause, text: text)
     (record.detail, record.observation) = (detail, observation)
+    record.isRefusal = isRefusal
     records.append(record)
     listener?(record)
     return record.number

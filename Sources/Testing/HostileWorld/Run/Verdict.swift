@@ -37,6 +37,10 @@ public struct Finding: Hashable, Sendable, Codable {
   public var time: SimTime
   /// The nodes it speaks of, ascending.
   public var nodes: [NodeID]
+  /// The clients' operations that contradict each other, on which a diagram concentrates.
+  package var operations: [OperationRecord] = []
+
+  private enum CodingKeys: String, CodingKey { case kind, invariant, site, message, time, nodes }
 
   public init(
     _ kind: FindingClass, _ invariant: String, site: String = "", _ message: String,

@@ -47,8 +47,10 @@ extension World {
     }
     let client = clients[slot]
     let id = RequestID(process: client.process, sequence: client.sequence)
-    let record = OperationRecord(
+    var record = OperationRecord(
       id: id, client: client.script.id, command: command, calledAt: now)
+    record.isSticky = client.script.isSticky
+    clients[slot].hasMoved = false
     clients[slot].sequence += 1
     clients[slot].call = history.count
     history.append(record)
@@ -66,7 +68,7 @@ extension World {
   @inlinable mutating func scheduleTimeout(_ slot: Int, _ id: RequestID) {
     let script = clients[slot].script
     schedule(
-      .client(.timeout(slot: slot, id)), at: now + script.timeout, .client,
+      .client(.timeout(slot: slot, id)), at: now + script.timeout * clients[slot].patience, .client,
       actor: Actors.firstClient + script.id)
   }
 
@@ -128,10 +130,12 @@ extension World {
     guard id.process < Self.overloadProcess,
       let slot = clients.firstIndex(where: { $0.script.id == number })
     else { return }
+    if !reply.isRetry, !clients[slot].script.isSticky { reachResponse(on: NodeID(i)) }
     let sent =
       recorder.isOn
       ? recorder.add(
-        .answer, at: now, node: NodeID(i), client: number, cause: cause, reply.description) : 0
+        .answer, at: now, node: NodeID(i), client: number, cause: cause, reply.description,
+        isRefusal: reply.isRetry) : 0
     guard let latency = network.clientLatency(region: clients[slot].script.region, node: NodeID(i))
     else { return }
     schedule(
@@ -158,7 +162,7 @@ extension World {
     guard let place = clients[slot].call, history[place].id == id, clients[slot].isAsking,
       clients[slot].node == node
     else {
-      if !reply.isRetry { missAnswer(to: id) }
+      if !reply.isRetry { missAnswer(slot, to: id) }
       return
     }
     digest.combine(7 &+ UInt64(id.process) << 8)
@@ -176,20 +180,19 @@ extension World {
       return end(slot, .answered(reply, at: now), reply.description)
     }
     clients[slot].isAsking = false
-    if case .notLeader(let hint?) = reply, asked.contains(hint), hint != node {
-      clients[slot].node = hint
-      scheduleTurn(slot, at: now + .milliseconds(1))
-    } else {
-      clients[slot].node = next(after: node)
-      scheduleTurn(slot, at: now + .milliseconds(20))
+    let followsHint = turnFromNode(slot, after: reply)
+    if clients[slot].script.isSticky, !followsHint {
+      return end(slot, .refused(at: now), "refused")
     }
+    scheduleTurn(slot, at: now + .milliseconds(followsHint ? 1 : 20))
   }
 
-  @usableFromInline mutating func missAnswer(to id: RequestID) {
+  @usableFromInline mutating func missAnswer(_ slot: Int, to id: RequestID) {
     guard faults.isHealed, let call = history.last(where: { $0.id == id }), call.ending == .unknown,
       call.calledAt >= .zero + trial.duration
     else { return }
     answeredLate.insert(call.client)
+    clients[slot].patience = min(8, clients[slot].patience * 2)
   }
 
   /// Notes what the client learns of its session.
@@ -202,15 +205,12 @@ extension World {
     }
   }
 
-  @inlinable func next(after node: NodeID) -> NodeID {
-    asked.first { $0 > node } ?? asked[0]
-  }
-
   @inlinable mutating func giveUp(_ slot: Int, _ id: RequestID) {
     guard let place = clients[slot].call, history[place].id == id else { return }
     digest.combine(8 &+ UInt64(id.process) << 8)
     if clients[slot].session != nil {
-      clients[slot].node = next(after: clients[slot].node)
+      if clients[slot].isAsking || trial.revision < 2 { turnFromNode(slot, after: nil) }
+      clients[slot].hasMoved = false
       scheduleTimeout(slot, id)
       scheduleTurn(slot, at: now)
     } else if clients[slot].isAsking {
@@ -236,13 +236,14 @@ extension World {
     if recorder.isOn {
       cause = recorder.add(
         .result, at: now, client: clients[slot].script.id, cause: cause,
-        "\(history[place].command) \(text)")
+        "\(history[place].command) \(text)", isRefusal: ending == .refused(at: now))
     }
     observer.ended(history[place], at: now)
     if case .answered = ending {
       clients[slot].owesAnswer = false
+      clients[slot].route = ClientRoute()
     } else if isDisappointed {
-      clients[slot].node = next(after: clients[slot].node)
+      turnFromNode(slot, after: nil)
     }
     if faults.isHealed { return recover(slot) }
     scheduleCall(slot)
@@ -254,7 +255,8 @@ extension World {
   mutating func beginRecovery() {
     for slot in clients.indices where clients[slot].script.id != OperationRecord.operatorClient {
       clients[slot].position = clients[slot].script.operations.count
-      clients[slot].owesAnswer = !clients[slot].script.operations.isEmpty
+      clients[slot].owesAnswer =
+        !clients[slot].script.operations.isEmpty && !clients[slot].script.isSticky
       if !asked.contains(clients[slot].node), clients[slot].call == nil {
         clients[slot].node = next(after: clients[slot].node)
       }

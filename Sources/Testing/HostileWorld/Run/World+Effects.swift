@@ -9,9 +9,10 @@ extension World {
     swap(&effects, &io.effects)
     // Taken from the end, which moves them; a walk would copy each.
     if effects.count > 1 { effects.reverse() }
+    if network.hasPartialBroadcasts { network.prepare(for: effects) }
     var hasWritten = false
     while let effect = effects.popLast() {
-      let kind = hasArmed && !machines[i].armed.isEmpty ? effect.kind : nil
+      let kind = hasArmed && !machines[i].armed.isEmpty && mayStop(NodeID(i)) ? effect.kind : nil
       if let kind, let fault = machines[i].armed.count(kind, handler, isBefore: true) {
         if hasWritten { reportWrittenEntries(in: effects, of: i) }
         crashAtStep(i, by: fault)
@@ -90,18 +91,28 @@ extension World {
 
   // MARK: Messages
 
+  /// Returns the name by which the faults of a trial of that revision know `payload`.
+  @inlinable static func kind(of payload: Payload, _ revision: Int) -> String {
+    revision < 2 ? kindWithoutCaseNames(of: payload) : payload.kindName
+  }
+
+  @usableFromInline static func kindWithoutCaseNames(of payload: Payload) -> String {
+    MessageKind.$usesCaseNames.withValue(false) { payload.kindName }
+  }
+
   @inlinable mutating func send(_ payload: Payload, from: NodeID, to: NodeID) {
     guard to.index < nodes.count else { return }
     counts.messagesSent &+= 1
-    if watchesMoments { reach(.sending, payload.kindName, on: from) }
+    if watchesMoments { reach(.sending, Self.kind(of: payload, trial.revision), on: from) }
     let link = Link(from: from, to: to)
     let sent = recorder.isOn ? note(sent: payload, link) : 0
     if from == to {
       schedule(.message(payload, link, cause: sent), at: now, .message, actor: to.index)
       return
     }
+    let revision = trial.revision
     let passage = network.send(
-      from: from, to: to, bytes: payload.wireBytes, kind: payload.kindName, at: now)
+      from: from, to: to, bytes: payload.wireBytes, kind: Self.kind(of: payload, revision), at: now)
     guard let arrival = passage.arrival else { return lose(payload, link, sent, passage.reason) }
     if passage.damage != 0 {
       guard let damaged = payload.damaged(by: passage.damage) else {

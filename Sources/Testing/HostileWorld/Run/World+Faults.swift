@@ -46,7 +46,7 @@ extension World {
     let fault = trial.faults.faults[index]
     if faults.moments.holdsBack(index, selector: fault.numbers[.moment] ?? 0) { return }
     faults.begun[index] = true
-    let hit = resolve(fault.target, trigger: trigger)
+    let hit = withinDownLimit(resolve(fault.target, trigger: trigger), of: fault)
     counts.begin(fault.kind)
     // Faults also meet a partition that begins while they last.
     if isPartitioned { counts.meetPartition(fault.kind) }
@@ -164,6 +164,7 @@ extension World {
   mutating func refresh() {
     network.refresh(faults.active)
     isPartitioned = faults.active.contains(where: \.fault.kind.partitions)
+    downNodes?.record(hasActiveFaults: !faults.active.isEmpty, at: agenda.now)
     release()
     for i in machines.indices {
       let after = NodeConditions(NodeID(i), faults.active)

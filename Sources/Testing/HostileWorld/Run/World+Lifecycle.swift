@@ -15,6 +15,7 @@ extension World {
     machines[i].isUp = true
     machines[i].probe = nil
     machines[i].busyUntil = now
+    downNodes?.recordStart(of: node, at: agenda.now)
     observer.started(node, incarnation: starts, image: image, at: now)
     if recorder.isOn { cause = recorder.add(.start, at: now, node: node) }
     prepareIO(i)
@@ -39,6 +40,8 @@ extension World {
     counts.crashes += 1
     if recorder.isOn { cause = recorder.add(kind, at: now, node: node, cause: cause, text) }
     observer.stopped(node, at: now)
+    downNodes?.recordStop(of: node, at: agenda.now)
+    checkState(after: node)
   }
 
   /// A fault ends the process of `node`, and its power if it says so.

@@ -22,7 +22,7 @@ extension World {
     counts.messagesDelivered &+= 1
     if recorder.isOn { note(received: payload, link, cause) }
     observer.delivered(from: link.from, to: link.to, at: now)
-    if watchesMoments { reach(.receiving, payload.kindName, on: link.to) }
+    if watchesMoments { reach(.receiving, Self.kind(of: payload, trial.revision), on: link.to) }
     deliver(.message(payload, from: link.from), to: to, .message)
   }
 
@@ -65,6 +65,16 @@ extension World {
     if machines[i].cost > 0 {
       machines[i].busyUntil = now + SimDuration(nanoseconds: machines[i].cost)
     }
+    if downNodes != nil, let node = nodes[i], !node.isInBlockingSync {
+      downNodes?.record(isRecovering: node.isRecoveringFromPeers, of: NodeID(i))
+    }
+    if stateCheck != nil { checkState(after: NodeID(i)) }
+  }
+
+  @usableFromInline mutating func checkState(after node: NodeID) {
+    guard !isOver, let finding = stateCheck?(nodes, node, now) else { return }
+    isOver = true
+    panic = finding
   }
 
   // MARK: Standing still

@@ -72,7 +72,7 @@ extension World {
     let fault = trial.faults.faults[index]
     let i = node.index
     let isKnown = Node.set(fault.words[0], to: fault.number(.value), in: &options[i])
-    guard isKnown, machines[i].isUp else { return }
+    guard isKnown, machines[i].isUp, mayStop(node) else { return }
     stop(node, .crash, "f\(fault.id) upgrade")
     restart(node, after: fault.duration ?? .milliseconds(100))
   }
@@ -103,7 +103,9 @@ extension World {
   /// for the responses. A leader that is cut off thereby gets a long uncommitted log. The requests
   /// are part of the history, with unknown outcomes.
   mutating func sendBurst(of count: Int, to node: NodeID) {
-    let senders = clients.filter { !$0.script.hasSession && !$0.script.operations.isEmpty }
+    let senders = clients.filter {
+      !$0.script.hasSession && !$0.script.isSticky && !$0.script.operations.isEmpty
+    }
     guard !senders.isEmpty else { return }
     for number in 0..<count {
       let (client, serial) = (senders[number % senders.count], history.count)

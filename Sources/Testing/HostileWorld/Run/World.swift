@@ -28,12 +28,12 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   var stormDetector: StormDetector?
   /// The description of the storm that ended the run; nil if none did.
   var storm: String?
-  /// The reason why the subject itself ended the run.
+  /// The finding with which the subject itself, or `stateCheck`, ended the run.
   var panic: Finding?
   /// Links are cut, clogged or filtered.
   var isPartitioned = false
   @usableFromInline var hasTriggers: Bool
-  /// Whether some fault of the trial waits for a moment.
+  /// Whether some fault of the trial waits for a rare moment or a point.
   @usableFromInline var watchesMoments: Bool
   /// Crashes wait for a step of some node.
   @usableFromInline var hasArmed = false
@@ -46,6 +46,10 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline var asked: [NodeID]
   var answeredLate: Set<Int> = []
   var tieDraws: Draws
+  /// Nil unless the nodes that are down at once are limited.
+  @usableFromInline var downNodes: DownNodes?
+  /// A check of all nodes after a step of one. A node that is down is nil.
+  public var stateCheck: ((ContiguousArray<Node?>, _ changed: NodeID, SimTime) -> Finding?)?
 
   /// Sets a run up; throws what is wrong with the trial. `listener` hears of each step of a
   /// recorded run as it happens.
@@ -78,7 +82,9 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     clients = ClientState.all(of: trial)
     faults = FaultState(trial)
     hasTriggers = !faults.waiting.isEmpty
-    watchesMoments = trial.faults.faults.contains { $0.numbers[.moment] ?? 0 != 0 }
+    watchesMoments = trial.faults.faults.contains {
+      ![nil, 0, MomentLog.response].contains($0.numbers[.moment])
+    }
     asked = ids
     tieDraws = Draws(seed: trial.seed, .swarm, fnv1a("ties"))
     network.refresh([])
@@ -167,6 +173,9 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
       recovery: recovery, counts: counts, trace: recorder.records,
       probes: machines.map { $0.isUp ? $0.probe : nil })
     result.answeredLate = answeredLate
+    for client in clients where client.owesAnswer {
+      result.askedNodes[client.script.id] = client.route.summary
+    }
     result.arrivals = recorder.arrivals
     result.configurations = machines.map { $0.configuration }
     result.unavailability = observer.unavailability

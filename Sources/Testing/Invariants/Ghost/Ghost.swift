@@ -18,6 +18,7 @@ struct Ghost: Sendable {
   var seesDurability = false
   var seesDurableVotes = false
   var seesVotes = false
+  var seesLog = false
 
   init(nodes count: Int, members: Int) {
     let initial = NodeConfiguration(voters: .first(members))
@@ -65,6 +66,21 @@ struct Ghost: Sendable {
     guard nodes[i].undecidedSnapshot.take() == lastIndex, let place = nodes[i].entry(at: lastIndex)
     else { return }
     setLog(i, to: place)
+  }
+
+  /// Records that the subject reports its log. From now on, the end of a log that a node reported
+  /// when it started or installed a snapshot is binding.
+  mutating func recordAppend() {
+    guard !seesLog else { return }
+    seesLog = true
+    for i in nodes.indices where nodes[i].hasReportedEnd { nodes[i].hasLog = true }
+  }
+
+  /// Records that node `i` has said where its log ends, which does not imply that it has one.
+  mutating func recordEndOfLog(_ i: Int) {
+    nodes[i].hasReportedEnd = true
+    nodes[i].isRecovering = false
+    if seesLog { nodes[i].hasLog = true }
   }
 
   /// Forgets changes of members from `index` on.

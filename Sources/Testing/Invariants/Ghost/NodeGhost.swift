@@ -19,6 +19,8 @@ struct NodeGhost: Sendable {
   var log: ContiguousArray<Int32> = [0]
   /// It noted entries: the log is known.
   var hasLog = false
+  /// Whether it has noted a recovery or an installed snapshot.
+  var hasReportedEnd = false
   /// Last entry that is durable, with all before it.
   var durable: Int32 = 0
   /// The last entries of durable logs that were later overwritten, oldest first.
@@ -84,7 +86,7 @@ struct NodeGhost: Sendable {
   /// A new life begins.
   mutating func restart() {
     isUp = true
-    isRecovering = hasLog || !durableVotes.isEmpty
+    isRecovering = hasLog || hasReportedEnd || !durableVotes.isEmpty
     probe = nil
     commit = 0
     shown = nil

@@ -114,14 +114,14 @@ struct DurabilityChecks: Sendable {
   ) {
     let i = node.index
     guard lastIndex <= EntryTree.highestIndex else { return }
-    let isFirst = !ghost.nodes[i].hasLog && ghost.nodes[i].durable == 0
+    let isKnown = ghost.seesLog && (ghost.nodes[i].hasLog || ghost.nodes[i].durable != 0)
     var place: Int32 = 0
     if lastIndex > 0 {
       if let known = ghost.tree.place(index: lastIndex, term: lastTerm) {
         place = known
       } else {
         place = ghost.tree.add(index: lastIndex, term: lastTerm, digest: 0, after: 0)
-        if !isFirst {
+        if isKnown {
           found.report(.s1, "unknown", at: time, [node]) {
             "\(node) restarted with entry \(lastIndex)@\(lastTerm), which no node ever appended"
           }
@@ -129,10 +129,9 @@ struct DurabilityChecks: Sendable {
       }
     }
     checkVote(node, term, candidate, ghost, time, &found)
-    checkLog(node, place, ghost, time, &found)
+    if ghost.seesLog { checkLog(node, place, ghost, time, &found) }
     ghost.setLog(i, to: place)
-    ghost.nodes[i].hasLog = true
-    ghost.nodes[i].isRecovering = false
+    ghost.recordEndOfLog(i)
     ghost.nodes[i].durable = place
     ghost.nodes[i].promised = ghost.tree.common(place, ghost.nodes[i].promised)
     ghost.nodes[i].recoveredVote = candidate.map { NodeGhost.Vote(term: term, candidate: $0) }

@@ -14,6 +14,7 @@ struct LogChecks: Sendable {
         "\(node) appended an entry at the invalid index \(index)"
       }
     }
+    ghost.recordAppend()
     if ghost.nodes[i].isRecovering { assumeRecovered(i, before: index, &ghost) }
     ghost.resolveSnapshot(i, lastIndex: index - 1)
     let isFirst = !ghost.nodes[i].hasLog && ghost.nodes[i].lastIndex == 0

@@ -58,6 +58,7 @@ struct SteadyState: Sendable {
       guard let sync else { return forever }
       let slowed = sync.nanoseconds / 1_000 * (fault.number(.scalePPM) / 1_000)
       return added + SimDuration(nanoseconds: slowed)
+    case .clog: return fault.longestHold
     case .upgrade, .swizzle:
       return SimDuration(nanoseconds: fault.number(.staggerNs)) * Int64(2 * NodeID.limit)
     default: return .zero

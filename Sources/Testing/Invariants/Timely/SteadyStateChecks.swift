@@ -150,7 +150,7 @@ struct SteadyStateChecks: Sendable {
     if case .answered = operation.ending, isLogged, uses.indices.contains(client) {
       uses[client] = (operation.id.process, operation.calledAt)
     }
-    guard let limit = limits.requestLatency, command.key != nil,
+    guard let limit = limits.requestLatency, command.key != nil, !operation.isSticky,
       calm.holds(at: operation.calledAt, after: limits.settlingTime),
       time - operation.calledAt > limit,
       installedAt < operation.calledAt, isFullyAvailable(ghost)

@@ -34,7 +34,7 @@ extension Shrinker {
   /// Cuts the idle time before the first fault or call.
   mutating func startEarlier() {
     let faults = best.faults.faults.compactMap { fault -> SimTime? in
-      if case .at(let time) = fault.start { time } else { nil }
+      if case .at(let time) = fault.start, !fault.flickers { time } else { nil }
     }
     let calls = best.clients.flatMap(\.operations).compactMap { operation -> SimTime? in
       if case .at(let time) = operation.start { time } else { nil }
@@ -98,6 +98,7 @@ extension Shrinker {
 
   private func choices(_ entry: FaultNumbers.Entry) -> [Int64] {
     let name = entry.parameter.rawValue
+    if entry.parameter == .phaseNs { return [] }
     if entry.parameter == .ratePPM { return [1_000_000, 500_000, 100_000] }
     if name.hasSuffix("Ns") {
       return [100_000_000, 10_000_000, 1_000_000].filter { $0 < abs(entry.value) }
@@ -137,7 +138,11 @@ extension Trial {
     trial.duration = duration - gap
     for i in trial.faults.faults.indices {
       if case .at(let time) = trial.faults.faults[i].start {
-        trial.faults.faults[i].start = .at(time - gap)
+        trial.faults.faults[i].start = .at(max(.zero, time - gap))
+      }
+      if trial.faults.faults[i].flickers {
+        trial.faults.faults[i].numbers[.phaseNs] =
+          trial.faults.faults[i].number(.phaseNs) + gap.nanoseconds
       }
     }
     for i in trial.clients.indices {

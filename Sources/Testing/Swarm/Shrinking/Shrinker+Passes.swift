@@ -6,6 +6,7 @@ extension Shrinker {
   mutating func reduce() {
     cutAfterFailure()
     pinCalls()
+    removeEarlyOperations()
     dropIdleFaults()
     pinFaults()
     dropOptions()
@@ -76,6 +77,24 @@ extension Shrinker {
       let story = tell()
     else { return }
     attempt(story.timed(best))
+  }
+
+  /// Keeps only the calls shortly before the failure. Where links flicker, every call shifts all
+  /// later messages, so that hardly any can be removed without trying other seeds.
+  private mutating func removeEarlyOperations() {
+    guard best.faults.faults.contains(where: \.flickers) else { return }
+    let end = failure.time
+    for parts in [16, 8, 4, 2] as [Int64] {
+      var candidate = best
+      let start = end - (end - .zero) / parts
+      for i in candidate.clients.indices {
+        candidate.clients[i].operations.removeAll {
+          if case .at(let time) = $0.start { time < start } else { false }
+        }
+      }
+      candidate.clients.removeAll(where: \.operations.isEmpty)
+      if attempt(candidate, seeds: 20) { return cutAfterFailure() }
+    }
   }
 
   private mutating func dropIdleFaults() {

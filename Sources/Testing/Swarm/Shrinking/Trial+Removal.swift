@@ -5,7 +5,7 @@ import FedsimSimKernel
 extension Trial {
   /// Without the faults of `ids`. What came after one of them comes after what that one came
   /// after, at its time, or at its trigger.
-  package func removingFaults(_ ids: [Int]) -> Trial {
+  public func removingFaults(_ ids: [Int]) -> Trial {
     var trial = self
     for id in ids {
       guard let gone = trial.faults.faults.first(where: { $0.id == id }) else { continue }
