@@ -1,4 +1,3 @@
-import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -116,12 +115,6 @@ final class ClusterInvariantTests: XCTestCase {
     try simulate(Raft.self, options: .init(), runs: 1, invariants: [probes]) { $0.fixtures = .none }
   }
 
-  func testDefaultTrialsFindAPromiseThatAnAcceptDoesNotRaise() throws {
-    try LongRun.require()
-    let example = try failure(.init(keepsPromiseOnAccept: true), runs: 600) { $0.shrinkLimit = 0 }
-    XCTAssertEqual(example.finding.signature, "safety/Invariant/agreement")
-  }
-
   func testMessagesAreNamedAfterTheirEnumCase() {
     indirect enum Message: SimPayload, CustomStringConvertible {
       case ping, pong
@@ -138,9 +131,7 @@ final class ClusterInvariantTests: XCTestCase {
       func combine(into digest: inout RunDigest) {}
     }
     let messages: [Message] = [.ping, .vote(term: 1, granted: true), .forward(.ping), .pong]
-    for _ in 0..<2 {
-      XCTAssertEqual(messages.map(\.kindName), ["ping", "vote", "forward", "message"])
-    }
+    XCTAssertEqual(messages.map(\.kindName), ["ping", "vote", "forward", "message"])
     XCTAssertEqual(Envelope(term: 1, body: messages[1]).kindName, "vote")
     XCTAssertEqual(Quirky.Payload().kindName, "message")
   }

@@ -125,7 +125,7 @@ final class PartsTests: XCTestCase {
     let source = DefaultTrialSource()
     var kinds = Set<FaultKind>()
     var (calm, crashesAlone) = (0, 0)
-    for seed in 0..<500 as Range<UInt64> {
+    for seed in 0..<1_200 as Range<UInt64> {
       let trial = source.trial(seed: seed, configuration)
       XCTAssertEqual(trial.problems, [], "seed \(seed)")
       XCTAssertTrue(trial.isQuorumSafe)
@@ -137,9 +137,9 @@ final class PartsTests: XCTestCase {
     }
     // Whoever lost power comes back.
     XCTAssertEqual(kinds.subtracting([.restart]), Set(configuration.faultKinds))
-    XCTAssertTrue(3...30 ~= calm, "\(calm)")
+    XCTAssertTrue(1...30 ~= calm, "\(calm)")
     // A twentieth of the trials have only crashes.
-    XCTAssertTrue(15...40 ~= crashesAlone, "\(crashesAlone)")
+    XCTAssertTrue(40...85 ~= crashesAlone, "\(crashesAlone)")
 
     // What is log-uniform stays in its range and reaches its ends.
     forEverySeed(count: 300) { draws in

@@ -11,8 +11,6 @@ struct Paxos: SimulatedNode {
     var forgetsPromises = false
     /// Proposes the client's value even where another may have been chosen already.
     var adoptsAnyValue = false
-    /// Accepts a value without raising its promise to that value's ballot.
-    var keepsPromiseOnAccept = false
   }
 
   struct Accepted: Hashable, Sendable {
@@ -122,8 +120,7 @@ struct Paxos: SimulatedNode {
     _ key: Int, _ value: Accepted, _ from: NodeID, _ io: inout NodeIO<Payload>
   ) {
     guard value.ballot >= acceptors[key]?.promised ?? 0 else { return }
-    let promised = options.keepsPromiseOnAccept ? acceptors[key]?.promised ?? 0 : value.ballot
-    acceptors[key] = Acceptor(promised: promised, accepted: value)
+    acceptors[key] = Acceptor(promised: value.ballot, accepted: value)
     persist(key, then: .accepted(key: key, ballot: value.ballot), to: from, &io)
   }
 

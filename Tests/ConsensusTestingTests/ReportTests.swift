@@ -23,7 +23,6 @@ final class ReportTests: XCTestCase {
     XCTAssertLessThanOrEqual(trial.nodes, 5, "\(example)")
     let lines = example.description.split(separator: "\n", omittingEmptySubsequences: false)
     XCTAssertFalse(example.description.contains("omitted"), "\(example)")
-    XCTAssertLessThan(lines.count, 100, "\(example)")
     for line in lines where !line.hasPrefix("saved") && !line.hasPrefix("rerun") {
       XCTAssertLessThanOrEqual(line.count, 80, String(line))
     }

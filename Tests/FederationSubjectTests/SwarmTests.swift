@@ -53,7 +53,7 @@ final class SwarmTests: XCTestCase {
     .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
     .noSoak: (3_045_933_958_955_360, "K5"), .agentsKeepUnlisted: (6_717_404_888_216_029, "F21"),
     .unlimitedCalls: (3_926_827_224_394_122, "F20"), .numbersAnew: (3_045_933_958_955_360, "K7"),
-    .forgetfulGossip: (7_902_454_437_570_247, "F2"),
+    .forgetfulGossip: (4_774_527_151_250_164, "F2"),
     .ignoredReadiness: (7_902_454_437_570_247, "K5"),
     .staleReadiness: (6_069_618_087_842_749, "K1"),
   ]

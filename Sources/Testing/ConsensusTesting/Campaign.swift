@@ -195,6 +195,7 @@ extension Campaign {
     var example = investigation.example
     example.fixture = kept
     example.tracePath = tracePath
+    example.hasUserInvariants = runner.hasUserInvariants
     example.downLimit = configuration.downLimit
     return example
   }

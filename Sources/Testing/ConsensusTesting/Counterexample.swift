@@ -22,6 +22,7 @@ public struct Counterexample: Error, CustomStringConvertible {
   public var tracePath: String?
   /// The test's limit on down nodes.
   var downLimit: DownLimit?
+  var hasUserInvariants: Bool = false
 
   public init(
     finding: Finding, trial: Trial, result: RunResult, site: TestSite, fixture: String? = nil,

@@ -52,6 +52,12 @@ public struct FailureReport {
         "\(mostNodesDown) of \(example.trial.nodes) nodes were down at once; if your protocol need "
           + "not survive that, set downLimit")
     }
+    if finding.invariant == "Trap", example.hasUserInvariants {
+      notes.append(
+        "the trap may also be in one of your invariants, whose `nodes` omits the nodes that "
+          + "are down"
+      )
+    }
     return notes
   }
 
@@ -145,7 +151,12 @@ public struct FailureReport {
     guard !trace.isEmpty else { return faults.map(\.description) }
     return trace.filter { $0.kind == .faultBegin && $0.time <= finding.time }.compactMap { record in
       faults.first { record.text.hasPrefix("f\($0.id) ") }.map {
-        $0.text(moment: moment(of: $0, record))
+        var fault = $0
+        // "leader" does not tell a reader which column to look at.
+        if let node = record.node, fault.target == .leader || fault.target == .trigger {
+          fault.target = .nodes([node])
+        }
+        return fault.text(moment: moment(of: fault, record))
       }
     }
   }
@@ -215,8 +226,9 @@ public struct FailureReport {
       style.height = compactHeight
       return SpaceTimeDiagram(trace, of: finding, nodes: nodes, style: style)
     }
-    style.height = 100
-    return SpaceTimeDiagram(inDetail: trace, of: finding, nodes: nodes, style: style)
+    style.height = 130
+    return SpaceTimeDiagram(
+      inDetail: trace, of: finding, nodes: nodes, style: style, completeHeight: 200)
   }
 
   /// The event that broke the promise, which the diagram may have no sign for.

@@ -19,6 +19,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   private var handlesDiskErrors = false
   private var hasTimeLimits = false
   private var servesOperators = false
+  private var disabledInvariants: [String] = []
   private var hasCommands: Bool = false
   private var hasChangedMembers: Bool = false
   private var customCalled = 0
@@ -123,6 +124,8 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
         ? "" : "; points reached: " + counts.reachedPoints.prefix(20).joined(separator: ", "))
       + (unseenDescription.map { "; \($0)" } ?? "")
       + unseenFaultsDescription
+      + (disabledInvariants.isEmpty
+        ? "" : "; disabled: " + disabledInvariants.joined(separator: ", "))
       + (reportsState ? "" : "; the subject has no probe or notes, so its state was not checked")
       + (uncheckedDescription(of: applicable).map { "; \($0)" } ?? "")
   }
@@ -145,6 +148,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   mutating func add(_ run: CheckedRun, _ configuration: SimulationConfiguration) {
     events += run.result.events
     handlesDiskErrors = configuration.handlesDiskErrors
+    disabledInvariants = configuration.disabledInvariants
     hasCommands = !configuration.commands.isEmpty
     hasTimeLimits = configuration.steadyStateLimits != nil
     counts.add(run.result.counts)

@@ -6,13 +6,15 @@ public struct TrialRunner {
   @usableFromInline let judge: Judge
   /// Name of the subject's type, for files of failing trials.
   public let subject: String
+  @usableFromInline let hasUserInvariants: Bool
 
   @inlinable init(
-    judge: Judge, subject: String = "",
+    judge: Judge, subject: String = "", hasUserInvariants: Bool = false,
     body: @escaping (Trial, Attendance) throws(InvalidTrial) -> RunResult
   ) {
     self.judge = judge
     self.subject = subject
+    self.hasUserInvariants = hasUserInvariants
     self.body = body
   }
 
@@ -55,7 +57,9 @@ public struct TrialRunner {
     invariants: [ClusterInvariant<Node>] = [], watchedBy observer: @escaping (Trial) -> Observer
   ) -> TrialRunner {
     let stormDetector = configuration.stormDetector
-    return TrialRunner(judge: Judge(configuration), subject: "\(Node.self)") {
+    return TrialRunner(
+      judge: Judge(configuration), subject: "\(Node.self)", hasUserInvariants: !invariants.isEmpty
+    ) {
       (trial, attendance) throws(InvalidTrial) in
       var world = try World(
         subject, trial, options: options, observer: observer(trial),

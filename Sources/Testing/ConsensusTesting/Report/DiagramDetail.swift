@@ -17,9 +17,10 @@ struct DiagramDetail {
   /// The numbers of the records that led to a decision.
   private let causes: Set<Int>
   private let firstCause: Int
+  private let recentElections: [Int]
 
   /// The greatest number of messages that are followed by their fields.
-  private static let mostFollowed: Int = 60
+  private static let mostFollowed: Int = 90
 
   init(_ finding: Finding, in trace: [TraceRecord]) {
     let past = trace.filter {
@@ -40,11 +41,16 @@ struct DiagramDetail {
     let values = finding.operations.compactMap(\.command.written).map { Substring("\($0)") }
     causes = Self.messages(leadingTo: decided, orWith: values, in: past)
       .union(involved.map(\.number)).union(decisions)
-    firstCause = causes.min() ?? 0
+    firstCause = past.first { [causes] in causes.contains($0.number) }?.number ?? 0
+    // The last elections before a decision say whose decision it was.
+    let elections = past.filter { $0.kind == .role && $0.text.hasPrefix(NodeRole.leader.letter) }
+    recentElections = decisions.flatMap { decision in
+      elections.map(\.number).filter { $0 <= decision }.suffix(3)
+    }
   }
 
   func relevance(of record: TraceRecord) -> Relevance {
-    if causes.contains(record.number) { return .cause }
+    if causes.contains(record.number) || recentElections.contains(record.number) { return .cause }
     // What happened before the first cause only sets the scene.
     let isRecent = record.number >= firstCause
     switch record.kind {
@@ -59,7 +65,10 @@ struct DiagramDetail {
   /// and among those the nearest before a decision.
   func select(from rows: [DiagramRows.Row], height: Int) -> [Int] {
     let ranks = rows.map { row in
-      (row.relevance, row.number - (decisions.first { $0 >= row.number } ?? row.number))
+      (
+        recentElections.contains(row.number) ? 1 : 0, row.relevance,
+        row.number - (decisions.first { $0 >= row.number } ?? row.number)
+      )
     }
     var available = height
     return rows.indices.sorted { ranks[$0] > ranks[$1] }.prefix {
@@ -139,10 +148,12 @@ struct DiagramDetail {
 }
 
 extension TraceRecord {
-  /// The words of a message's detail that have a number, such as "slot=6" or "1000004".
+  /// The words of a message's detail that have a number, such as "slot=6" or "1000004". A
+  /// negative number is most likely a sentinel.
   fileprivate var fields: [Substring] {
     detail.split { " (),".contains($0) }.filter { word in
-      word.last?.isNumber == true && (word.contains("=") || word.allSatisfy(\.isNumber))
+      word.last?.isNumber == true && !word.contains("-")
+        && (word.contains("=") || word.allSatisfy(\.isNumber))
     }
   }
 

@@ -36,14 +36,21 @@ struct DiagramRows {
     case .answer: addStep(record, "-> c\(record.client ?? 0) \(record.text)")
     case .role: addStep(record, nil, mark: record.text)
     case .start where record.time > .zero: addStep(record, "starts", sign: "|")
-    case .crash: addStep(record, "CRASH \(record.text)", sign: ".")
+    case .crash:
+      addStep(
+        record,
+        "CRASH \(record.text)"
+          + (detail == nil || record.detail.isEmpty ? "" : " (\(record.detail))"), sign: ".")
     case .halt: addStep(record, "HALT \(record.text)", sign: ".")
     case .pause: addStep(record, "pauses", sign: "z")
     case .resume: addStep(record, "resumes", sign: "|")
     case .disk where record.text.hasPrefix("failed"):
       addStep(record, "disk operation \(record.text)", mark: "#")
     case .note: if let caption = focus.caption(ofNote: record) { addStep(record, caption) }
-    case .faultBegin: addBanner(record, "\(record.text) begins")
+    case .faultBegin:
+      addBanner(
+        record,
+        "\(record.text) begins" + (detail == nil ? "" : record.node.map { " on \($0)" } ?? ""))
     case .faultEnd: addBanner(record, "\(record.text) ends")
     case .healed: addBanner(record, "recovery phase begins")
     case .result: addBanner(record, "c\(record.client ?? 0): \(record.text)")
@@ -69,14 +76,14 @@ struct DiagramRows {
     let relevance = relevance(of: record)
     let isTwin = detail != nil && duplicated.contains(record.cause)
     guard relevance > .low || isTwin || !seen.contains(where: { $0 == message }) else {
-      if !isLost { repeated = ((repeated?.count ?? 0) + 1, record.time) }
+      if !isLost || detail != nil { repeated = ((repeated?.count ?? 0) + 1, record.time) }
       return
     }
     flushRepeats()
     seen = seen.suffix(64) + [message]
     var line = canvas.line(at: record.time, signs: signs)
     if from == to {
-      canvas.write("o", at: to, on: &line)
+      canvas.write(isLost ? "x" : "o", at: to, on: &line)
     } else {
       canvas.arrow(from: from, to: to, isLost: isLost, on: &line)
     }

@@ -46,16 +46,19 @@ public struct SpaceTimeDiagram {
     isComplete = left == 0
   }
 
-  /// Draws a run whole if that takes at most twice `style.height` lines. Of a longer one, it draws
+  /// Draws a run whole if that takes at most `completeHeight` lines. Of a longer one, it draws
   /// the steps that led to the violation, and marks each gap.
-  init(inDetail trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style) {
+  init(
+    inDetail trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style,
+    completeHeight: Int
+  ) {
     let detail = DiagramDetail(finding, in: trace)
     let canvas = DiagramCanvas(
       nodes: Self.columns(detail.records, finding, nodes), width: min(200, max(40, style.width)))
     var builder = DiagramRows(canvas: canvas, focus: detail.focus, detail: detail)
     for record in detail.records { builder.add(record) }
     let rows = builder.finished()
-    isComplete = rows.reduce(0) { $0 + $1.lines.count } <= style.height * 2
+    isComplete = rows.reduce(0) { $0 + $1.lines.count } <= completeHeight
     let chosen = isComplete ? Array(rows.indices) : detail.select(from: rows, height: style.height)
     var lines = [canvas.header]
     for (previous, index) in zip([-1] + chosen, chosen) {

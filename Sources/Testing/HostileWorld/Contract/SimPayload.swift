@@ -11,7 +11,8 @@ public protocol SimPayload: Sendable {
 
   /// The kind of the message, such as "append": diagrams show it, and faults aim at it. By
   /// default, reflection finds the name of the message's enum case, or of its first field that is
-  /// an enum; other messages are called "message". For a struct, your own implementation is faster.
+  /// an enum; other messages are called "message". Reflection is slow, so faults that wait for a
+  /// rare message then see only one in four.
   var kindName: String { get }
 
   /// The fields that diagrams and traces show after `kindName`, such as "term=2 index=5". By

@@ -18,10 +18,11 @@ extension Fault: CustomStringConvertible {
       let subject =
         switch FlickerScope(rawValue: number(.scope)) {
         case .kinds: "each kind of message on each link"
-        case .broadcasts: "broadcasts beyond a bare quorum"
+        case .broadcasts: "broadcasts reach only a bare quorum"
         default: "each link on its own"
         }
-      named.append("\(subject), in \(number(.ratePPM) / 10_000)% of the periods of \(period)")
+      let share = number(.ratePPM) / 10_000
+      named.append(subject + (share == 100 ? "" : ", in \(share)% of the periods of \(period)"))
     }
     if !named.isEmpty { text += " (" + named.joined(separator: ", ") + ")" }
     if let moment {
@@ -46,10 +47,20 @@ extension Fault: CustomStringConvertible {
   }
 
   /// The ID and kind, as in traces: "f2 crash".
-  var title: String { "f\(id) " + (isSyncFailure ? "syncFailure" : kind.rawValue) }
+  var title: String {
+    "f\(id) " + (flickers ? "flickering " : "") + (isSyncFailure ? "syncFailure" : kind.rawValue)
+  }
 
   private static func text(of entry: FaultNumbers.Entry) -> String {
     let name = entry.parameter.rawValue
+    switch (entry.parameter, entry.value) {
+    case (.direction, 0): return "both directions"
+    case (.direction, 1): return "inbound only"
+    case (.direction, 2): return "outbound only"
+    case (.power, 0): return "process only"
+    case (.power, 1): return "power failure"
+    default: break
+    }
     if name.hasSuffix("Ns") {
       return "\(name.dropLast(2)) \(SimDuration(nanoseconds: entry.value).text)"
     }

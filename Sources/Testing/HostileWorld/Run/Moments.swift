@@ -53,6 +53,10 @@ struct MomentLog: Sendable {
   /// The faults whose moment has come, each with that moment in words if the run is traced.
   var released: [(fault: Int, words: String)] = []
 
+  /// Whether only one message in four counts, because reflection must find its name; nil before
+  /// the first message.
+  var samplesMessages: Bool?
+
   /// The selectors from this one on name a single point.
   static let firstPoint: Int64 = 1 << 32
 
@@ -98,6 +102,18 @@ struct MomentLog: Sendable {
 }
 
 extension World {
+  @usableFromInline mutating func reach(_ action: MomentAction, message: Payload, on node: NodeID) {
+    guard trial.revision >= 2 else {
+      return reach(action, MessageKind.declaredName(of: message), on: node)
+    }
+    if faults.moments.samplesMessages == nil {
+      faults.moments.samplesMessages = MessageKind.declaredName(of: message) == MessageKind.unknown
+    }
+    let number = UInt64(counts.messagesSent + counts.messagesDelivered)
+    guard faults.moments.samplesMessages == false || mixed(number) % 4 == 0 else { return }
+    reach(action, message.kindName, on: node)
+  }
+
   @usableFromInline mutating func reach(_ action: MomentAction, _ name: String, on node: NodeID) {
     reach(action, key: fnv1a(bytes: name.utf8), on: node) { name }
   }

@@ -28,8 +28,8 @@ public struct TraceRecord: Hashable, Sendable {
   public var cause: Int
   /// Kind of message, name of a timer or fault, role and term, command and reply.
   public var text: String
-  /// The `traceDetail` of a message that was received or lost, or the moment for which a fault has
-  /// waited; empty for other records.
+  /// The `traceDetail` of a message that was received or lost, the moment for which a fault has
+  /// waited, or what a crash did to the disk; empty for other records.
   public var detail: String = ""
   /// The observation that a note reports; nil for other records.
   package var observation: NodeObservation?

@@ -97,13 +97,13 @@ extension World {
   }
 
   @usableFromInline static func kindWithoutCaseNames(of payload: Payload) -> String {
-    MessageKind.$usesCaseNames.withValue(false) { payload.kindName }
+    MessageKind.declaredName(of: payload)
   }
 
   @inlinable mutating func send(_ payload: Payload, from: NodeID, to: NodeID) {
     guard to.index < nodes.count else { return }
     counts.messagesSent &+= 1
-    if watchesMoments { reach(.sending, Self.kind(of: payload, trial.revision), on: from) }
+    if watchesMoments { reach(.sending, message: payload, on: from) }
     let link = Link(from: from, to: to)
     let sent = recorder.isOn ? note(sent: payload, link) : 0
     if from == to {

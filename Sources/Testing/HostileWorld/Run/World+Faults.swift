@@ -46,8 +46,9 @@ extension World {
     let fault = trial.faults.faults[index]
     if faults.moments.holdsBack(index, selector: fault.numbers[.moment] ?? 0) { return }
     faults.begun[index] = true
-    let hit = withinDownLimit(resolve(fault.target, trigger: trigger), of: fault)
-    counts.begin(fault.kind)
+    let targets = resolve(fault.target, trigger: trigger)
+    let hit = withinDownLimit(targets, of: fault)
+    if !hit.isEmpty || hit == targets { counts.begin(fault.kind) }
     // Faults also meet a partition that begins while they last.
     if isPartitioned { counts.meetPartition(fault.kind) }
     if fault.kind.partitions {

@@ -25,7 +25,8 @@ extension World {
   }
 
   /// The process of `node` is gone, with its timers and its mail.
-  mutating func stop(_ node: NodeID, _ kind: TraceRecord.Kind, _ text: String) {
+  mutating func stop(_ node: NodeID, _ kind: TraceRecord.Kind, _ text: String, detail: String = "")
+  {
     let i = node.index
     guard machines[i].isUp else { return }
     machines[i].isUp = false
@@ -38,7 +39,9 @@ extension World {
     machines[i].inbox.removeAll(keepingCapacity: true)
     machines[i].probe = nil
     counts.crashes += 1
-    if recorder.isOn { cause = recorder.add(kind, at: now, node: node, cause: cause, text) }
+    if recorder.isOn {
+      cause = recorder.add(kind, at: now, node: node, cause: cause, text, detail: detail)
+    }
     observer.stopped(node, at: now)
     downNodes?.recordStop(of: node, at: agenda.now)
     checkState(after: node)
@@ -49,12 +52,14 @@ extension World {
     let fault = trial.faults.faults[index]
     let i = node.index
     let wasUp = machines[i].isUp
-    stop(node, .crash, "f\(fault.id)")
     let wipes = fault.number(.wipe) != 0
+    var detail = "process only"
     if wipes || fault.number(.power) != 0 {
-      counts.writesDamaged += machines[i].storage.losePower(
-        garbage: fault.number(.garbage) != 0, wipe: wipes)
+      let damaged = machines[i].storage.losePower(garbage: fault.number(.garbage) != 0, wipe: wipes)
+      counts.writesDamaged += damaged
+      detail = wipes ? "disk wiped" : "power failure, unsynced writes lost or torn: \(damaged)"
     }
+    stop(node, .crash, "f\(fault.id)", detail: detail)
     if wasUp, let downtime = fault.duration { restart(node, after: downtime) }
   }
 

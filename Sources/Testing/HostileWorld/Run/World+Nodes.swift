@@ -22,7 +22,7 @@ extension World {
     counts.messagesDelivered &+= 1
     if recorder.isOn { note(received: payload, link, cause) }
     observer.delivered(from: link.from, to: link.to, at: now)
-    if watchesMoments { reach(.receiving, Self.kind(of: payload, trial.revision), on: link.to) }
+    if watchesMoments { reach(.receiving, message: payload, on: link.to) }
     deliver(.message(payload, from: link.from), to: to, .message)
   }
 

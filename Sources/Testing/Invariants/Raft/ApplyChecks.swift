@@ -42,7 +42,8 @@ struct ApplyChecks: Sendable {
     let first = steps[place]
     if first.term != term || first.digest != digest {
       found.report(.r6, "apply", at: time, [first.node, node]) {
-        "\(node) and \(first.node) applied different entries at index \(index)"
+        (node == first.node ? "\(node), before and after a restart," : "\(node) and \(first.node)")
+          + " applied different entries at index \(index)"
           + (term == first.term ? "" : " (terms \(term) and \(first.term))")
       }
     } else if first.effect != effect {
