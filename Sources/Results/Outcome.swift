@@ -46,6 +46,8 @@ public struct Outcome: Sendable {
   /// The values of the settings that a report may name as a cause, by key. A value is empty if it
   /// differs between loads or clusters. Results of older versions have none.
   public var settings: [String: String] = [:]
+  /// The machines to pay for; nil unless all clusters are Kubernetes clusters, and in old files.
+  @Indirect package var machines: MachineInventory?
   /// The version of fedsim that saved the outcome; empty if it was not read from a file.
   public var savedBy = ToolVersion()
 

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimScorecards
 
 /// The options for drawing a report.
 public struct ReportOptions: Equatable, Sendable {
@@ -32,8 +33,11 @@ public struct ReportOptions: Equatable, Sendable {
   public var noisePercent: Int = 0
   /// Rows to show; nil for those that have something to say.
   public var metrics: [Metric]?
-  /// The price of 10^9 bytes between regions, in millionths of a dollar; nil to leave costs out.
+  /// The price of 10^9 bytes between regions, in millionths of a dollar. If it is nil, only
+  /// comparisons of Kubernetes clusters show a cost.
   public var pricePerGigabyte: Int64?
+  /// The other prices of Kubernetes clusters.
+  package var prices: InfrastructurePrices = InfrastructurePrices()
 
   /// Plain ASCII text of 80 columns, with the charts and rows that the report chooses.
   public static let plain: ReportOptions = ReportOptions()

@@ -123,6 +123,7 @@ struct ResultDocument {
       .stored("topology", \.topology, .string, .optional),
       .stored("clients", \.clients, .string, .optional),
       .stored("settings", \.settings, .settings, .optional),
+      .omittedIfNil("machines", \.machines, .savedObject),
       .omittedIfNil("system", \.system, .savedObject),
       .omittedIfNil("published", \.published, .savedObject),
     ]

@@ -66,6 +66,18 @@ extension FederationSummary: ResultFileObject {
   }
 }
 
+extension MachineInventory: ResultFileObject {
+  static var initial: Self { Self() }
+  static var fields: [JSONField<Self>] {
+    [
+      .stored("workers", \.workers, .unsigned),
+      .stored("controlPlaneMachines", \.controlPlaneMachines, .unsigned),
+      .stored("managedControlPlanes", \.managedControlPlanes, .unsigned),
+      .stored("providers", \.providers, .settings),
+    ]
+  }
+}
+
 extension PublishedClaim: ResultFileObject {
   static var initial: Self { Self(text: "", source: "") }
   static var fields: [JSONField<Self>] {

@@ -2,6 +2,7 @@ import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
+import FedsimScorecards
 
 /// `fedsim compare`: scenarios or saved results side by side; the first is the baseline.
 struct CompareCommand: Subcommand {
@@ -23,7 +24,10 @@ struct CompareCommand: Subcommand {
     options: [CompareOptions.vary.spec] + WhatIfOptions.specs + [
       CompareOptions.baseline.spec, CompareOptions.seeds.spec, SharedOptions.set.spec,
       CompareOptions.metric.spec, CompareOptions.chart.spec, SimulationOptions.by.spec,
-      CompareOptions.noise.spec, CompareOptions.price.spec, CompareOptions.failOn.spec,
+      CompareOptions.noise.spec, CompareOptions.price.spec,
+      KubernetesPlanningOptions.nodePrice.spec, PlanningOptions.cluster.spec,
+      KubernetesPlanningOptions.zonePrice.spec, KubernetesPlanningOptions.providerPrice.spec,
+      CompareOptions.failOn.spec,
       CompareOptions.allowMismatch.spec,
       CompareOptions.save.spec, SimulationOptions.html.spec, SimulationOptions.export.spec,
       SimulationOptions.jobs.spec,
@@ -106,6 +110,9 @@ struct CompareCommand: Subcommand {
       let file = OutputFile("\(folder)/\(outcome.name).result.json")
       try file.write(
         ScenarioReport.resultFile(outcome, exitCode: isInterrupted ? .interrupted : nil))
+    }
+    if own.prices != InfrastructurePrices(), outcomes.contains(where: { $0.machines == nil }) {
+      context.warn("only --price-per-gb applies, because not all clusters are Kubernetes clusters")
     }
     try report(comparison, in: context)
     return comparison.exitCode
@@ -192,6 +199,7 @@ struct CompareCommand: Subcommand {
       (options.charts, options.by) = (shared.charts, shared.by)
       (options.noisePercent, options.metrics) = (own.noisePercent, own.metrics)
       options.pricePerGigabyte = own.pricePerGigabyte
+      options.prices = own.prices
       return options
     }
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {

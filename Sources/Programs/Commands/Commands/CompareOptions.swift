@@ -1,5 +1,6 @@
 import FedsimReporting
 import FedsimResults
+import FedsimScorecards
 
 /// The options of `fedsim compare`.
 struct CompareOptions: Sendable {
@@ -39,7 +40,8 @@ struct CompareOptions: Sendable {
   }
   static let price = ValueOption<Int64>(
     "--price-per-gb <usd>",
-    "Price of cross-region traffic in US dollars per GB, such as 0.02, to show its cost."
+    "Price of cross-region traffic in US dollars per GB. (default: 0.02 for Kubernetes; other "
+      + "comparisons show its cost only with this option)"
   ) { text throws(BadValue) in
     guard let match = text.wholeMatch(of: /(\d{1,6})(?:\.(\d{1,6}))?/), let whole = Int64(match.1)
     else { throw BadValue("It must be an amount in US dollars, such as 0.02.") }
@@ -63,6 +65,7 @@ struct CompareOptions: Sendable {
   var metrics: [Metric]?
   var noisePercent: Int
   var pricePerGigabyte: Int64?
+  var prices: InfrastructurePrices
   var failOn: [FailOnRule]
   var allowsMismatch: Bool
   var saveFolder: String?
@@ -83,6 +86,7 @@ struct CompareOptions: Sendable {
     metrics = try parsed.joined(Self.metric)
     noisePercent = try parsed.last(Self.noise) ?? 0
     pricePerGigabyte = try parsed.last(Self.price)
+    prices = try KubernetesPlanningOptions.prices(in: parsed)
     failOn = try parsed.all(Self.failOn)
     allowsMismatch = parsed.isOn(Self.allowMismatch)
     saveFolder = try parsed.last(Self.save)

@@ -90,11 +90,22 @@ struct KubernetesPlanningOptions: Sendable {
   private let controlPlane: ControlPlane?
   private let balancer: KubernetesRequest.Balancer?
   private let limits: [DesignLimit]
-  private let prices: (node: Int64?, cluster: Int64?, zone: Int64?, provider: Int64?)
+  private let prices: InfrastructurePrices
   /// The first given option that only a plan for Kubernetes takes, and the first that only one for
   /// etcd takes.
   private let ownOption: String?
   private let etcdOption: String?
+
+  /// Returns the prices that the options give, apart from that of traffic between regions.
+  static func prices(in parsed: ParsedArguments) throws(UsageError) -> InfrastructurePrices {
+    var prices = InfrastructurePrices()
+    prices.node = try parsed.last(nodePrice) ?? prices.node
+    prices.managedControlPlane =
+      try parsed.last(PlanningOptions.cluster) ?? prices.managedControlPlane
+    prices.zoneGigabyte = try parsed.last(zonePrice) ?? prices.zoneGigabyte
+    prices.providerGigabyte = try parsed.last(providerPrice) ?? prices.providerGigabyte
+    return prices
+  }
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     (nodes, controlPlane) = (try parsed.last(Self.nodes), try parsed.last(Self.controlPlane))
@@ -122,10 +133,8 @@ struct KubernetesPlanningOptions: Sendable {
       (.cost, try parsed.last(PlanningOptions.budget)),
     ]
     limits = values.compactMap { row, value in value.map { DesignLimit(row, $0) } }
-    prices = (
-      try parsed.last(Self.nodePrice), try parsed.last(PlanningOptions.cluster),
-      try parsed.last(Self.zonePrice),
-      try parsed.last(Self.providerPrice)
+    prices = try Self.prices(
+      in: parsed
     )
     let etcdOnly =
       (ownOption == nil ? [PlanningOptions.rpo.spec] : []) + [
@@ -193,10 +202,7 @@ struct KubernetesPlanningOptions: Sendable {
     request.database = application.database.flatMap {
       ServicePlan.Replication(rawValue: $0.rawValue)
     }
-    request.prices.node = prices.node ?? request.prices.node
-    request.prices.managedControlPlane = prices.cluster ?? request.prices.managedControlPlane
-    request.prices.zoneGigabyte = prices.zone ?? request.prices.zoneGigabyte
-    request.prices.providerGigabyte = prices.provider ?? request.prices.providerGigabyte
+    request.prices = prices
     request.promoteAfter = promoteAfter
     try checkDatabase(of: request)
     return request

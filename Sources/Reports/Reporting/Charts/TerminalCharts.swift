@@ -27,7 +27,9 @@ struct TerminalCharts {
   private func chart(_ kind: ChartKind) -> [Line] {
     switch kind {
     case .percentiles, .cdf, .histogram:
-      joined(metrics.map { distributionChart(kind, of: $0).lines() })
+      joined(
+        metrics.map { distributionChart(kind, of: $0).lines() }
+          + (frame.options.metrics == nil ? [apiChart(kind)?.lines() ?? []] : []))
     case .timeline: joined(metrics.map { timelineChart(of: $0)?.lines() ?? [] })
     case .leaders: LeaderChart(outcomes: outcomes, runs: runs ?? [], frame: frame).lines()
     case .staleness:
@@ -44,11 +46,7 @@ struct TerminalCharts {
   /// timeline if a fault or an operator step happened, and otherwise the percentiles.
   func latencyChart(rows: Int) -> [Line] {
     // The API's latency, which the headline states, has no series over time.
-    if outcomes.allSatisfy({ $0.hasData(.apiWrite) }) {
-      var chart = distributionChart(.percentiles, of: .apiWrite)
-      chart.filter = Scorecard.apiWrites
-      return chart.lines(rows: rows)
-    }
+    if let chart = apiChart(.percentiles) { return chart.lines(rows: rows) }
     guard let metric = metrics.first else { return [] }
     let hasEvents = (runs ?? []).contains { $0.timeline.contains(where: \.startsDisruption) }
     let lines = hasEvents ? timelineChart(of: metric)?.lines(rows: rows) ?? [] : []
@@ -70,6 +68,14 @@ struct TerminalCharts {
     ]
     return choices.map(durationMetricsWithData).first { !$0.isEmpty }
       ?? durationMetricsWithData([.syncLag])
+  }
+
+  /// Returns the chart of kubectl's writes; nil unless all scenarios have some.
+  private func apiChart(_ kind: ChartKind) -> DistributionChart? {
+    guard outcomes.allSatisfy({ $0.hasData(.apiWrite) }) else { return nil }
+    var chart = distributionChart(kind, of: .apiWrite)
+    chart.filter = Scorecard.apiWrites
+    return chart
   }
 
   private func distributionChart(_ kind: ChartKind, of metric: Metric) -> DistributionChart {

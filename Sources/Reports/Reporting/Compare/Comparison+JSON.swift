@@ -8,8 +8,9 @@ extension Comparison {
   static let format: String = "fedsim.compare/1"
 
   /// Returns the JSON document of `fedsim compare`.
-  func json(_ judgements: [Judgement], exitCode: ExitCode, price: Int64?) -> String {
-    let summary = ReportSummary(outcomes, judgements, price: price)
+  func json(_ judgements: [Judgement], exitCode: ExitCode, _ options: ReportOptions) -> String {
+    let summary = ReportSummary(
+      outcomes, judgements, price: options.pricePerGigabyte, prices: options.prices)
     let verdict = summary.verdict()
     let document: JSONNode = [
       "format": .string(Self.format),

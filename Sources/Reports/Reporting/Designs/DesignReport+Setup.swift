@@ -1,6 +1,7 @@
 import FedsimAdvice
 import FedsimPlans
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 import FedsimTopologies
@@ -257,7 +258,7 @@ extension DesignReport {
         + "costs \(dollars(prices.zoneGigabyte)) between zones, "
         + "\(dollars(base.prices.gigabyte)) between regions and "
         + "\(dollars(prices.providerGigabyte)) between providers. "
-        + "\(KubernetesRequest.Prices.source) The application's own traffic is not priced.",
+        + "\(InfrastructurePrices.source) The application's own traffic is not priced.",
     ]
       + (estimated.isEmpty
         ? []

@@ -10,13 +10,18 @@ struct ReportSummary {
   /// The notice that the command was interrupted; nil if it was not.
   let interruption: String?
   private let outcomes: [Outcome]
+  private let nodePrice: Int64
   /// The sentence about violated invariants, which comes first; empty if there are none.
   private let violations: [String]
 
   /// `price` is that of a gigabyte between regions, in millionths of a dollar.
-  init(_ all: [Outcome], _ judgements: [Judgement] = [], price: Int64? = nil) {
+  init(
+    _ all: [Outcome], _ judgements: [Judgement] = [], price: Int64? = nil,
+    prices: InfrastructurePrices = .init()
+  ) {
     outcomes = all.map(\.completeOrAll)
-    table = ScorecardTable(outcomes, price: price)
+    table = ScorecardTable(outcomes, price: price, prices: prices)
+    nodePrice = prices.node
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
     interruption = ReportCaveats.interruptionNotice(of: all)
     violations = judgements.flatMap(\.violations).prefix(1).map {
@@ -73,7 +78,7 @@ struct ReportSummary {
       + ReportCaveats(facts: facts).warnings
   }
 
-  /// The federation presets, and what the scenarios leave to the defaults of GitOps.
+  /// The federation presets, what the scenarios leave to the defaults of GitOps, and the prices.
   var assumptions: [String] {
     let hosted = outcomes.compactMap { outcome in
       outcome.settings["gitops.hostedNear"].map(outcome.withoutProvider)
@@ -81,6 +86,23 @@ struct ReportSummary {
     return outcomes.federationPresets
       + hosted.prefix(1).map {
         "Git is assumed to be near \($0) and to survive its loss (`gitops.repository`)."
-      }
+      } + costNotes
+  }
+
+  /// What the cost of a comparison includes, or why one with Kubernetes has none for machines.
+  private var costNotes: [String] {
+    guard table.isCostOfTraffic else {
+      return [
+        "The cost is that of the declared nodes, at $\(nodePrice.decimalMillionths) a month "
+          + "(--price-per-node), of the control planes and of their traffic."
+      ]
+    }
+    guard outcomes.count > 1, outcomes.contains(where: { $0.hasData(.nodesTotal) }) else {
+      return []
+    }
+    return [
+      "Machines are not priced, because a scenario has clusters under `groups` or was saved by an "
+        + "earlier version."
+    ]
   }
 }

@@ -46,13 +46,14 @@ package struct ScenarioReport: Exportable {
       return Self.resultFile(outcomes[0], exitCode: exitCode, advice: advice)
     }
     return Comparison(shown, options).json(
-      judgements, exitCode: effectiveExitCode, price: options.pricePerGigabyte)
+      judgements, exitCode: effectiveExitCode, options)
   }
 
   package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
   package func report(in frame: ReportFrame) -> Report {
-    let summary = ReportSummary(outcomes, judgements, price: frame.options.pricePerGigabyte)
+    let summary = ReportSummary(
+      outcomes, judgements, price: frame.options.pricePerGigabyte, prices: frame.options.prices)
     let page = ScenarioPage(self, summary, frame)
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     let notes = ReportBlock.paragraphs(

@@ -11,9 +11,10 @@ extension Headline {
       .distinct.prefix(
         max(1, limit - 1))
     let unended = harms.filter { row in table.cards.contains { $0.isUnended(row) } }
-    // The latency of normal operation is the price of a design, so it keeps a place.
+    // The latency of normal operation and the cost are the price of a design, so they keep a place.
     var rows = differences.filter {
       chosen.contains($0) || unended.contains($0) || $0 == table.leadingLatency
+        || $0 == .cost && !table.isCostOfTraffic
     }
     let others = harms.filter {
       !differences.contains($0) && $0.declaration.main.map(harms.contains) != true
@@ -144,6 +145,16 @@ extension Headline {
     return items.isEmpty ? [] : ["\(allDesigns) have about the same \(items.listed)"]
   }
 
+  /// Returns the words that say how much more `winners` cost than the cheapest design, if they do.
+  private func surcharge(of winners: [Int]) -> String {
+    let cheapest = table.best(in: .cost)
+    guard !table.isCostOfTraffic, Set(cheapest).isDisjoint(with: winners),
+      let low = cheapest.compactMap({ table.cards[$0][.cost]?.value }).min(),
+      let own = winners.compactMap({ table.cards[$0][.cost]?.value }).min()
+    else { return "" }
+    return ", for \(ScoreRow.cost.text(of: own - low)) more a month"
+  }
+
   /// Returns the clause that says which design is best in the `weighty` ones of the rows that
   /// differ.
   private func ranking(_ weighty: [ScoreRow]) -> [String] {
@@ -157,7 +168,9 @@ extension Headline {
       best.map(letter).listed + (best.count > 1 ? " do" : " does")
     }
     let overall = first.best.filter { index in decided.allSatisfy { $0.best.contains(index) } }
-    guard overall.isEmpty else { return ["overall, \(subject(overall)) \(word)"] }
+    guard overall.isEmpty else {
+      return ["overall, \(subject(overall)) \(word)" + surcharge(of: overall)]
+    }
     // The designs that win the first row are told apart by the next row in which they differ.
     var (named, leaders) = ([first], first.best)
     for next in decided where named.count < 3 && !named.contains(where: { $0.best == next.best }) {

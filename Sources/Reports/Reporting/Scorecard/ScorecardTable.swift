@@ -182,12 +182,17 @@ extension ScorecardTable {
     }
   }
 
-  /// Creates the table of `outcomes`. `price` is that of a gigabyte between regions, in millionths
-  /// of a dollar; nil for no row of costs.
-  init(_ outcomes: [Outcome], price: Int64? = nil) {
+  /// Creates the table of `outcomes`. A comparison of Kubernetes clusters has their whole cost, and
+  /// any other table that of the traffic if `price`, for a gigabyte between regions, is given.
+  init(_ outcomes: [Outcome], price: Int64? = nil, prices: InfrastructurePrices = .init()) {
+    let pricesMachines = outcomes.count > 1 && outcomes.allSatisfy { $0.machines != nil }
+    var prices = prices
+    prices.regionGigabyte = price ?? prices.regionGigabyte
     cards = outcomes.map { outcome in
       var card = Scorecard(outcome)
-      if let price, let rate = card[.traffic]?.value {
+      if pricesMachines, let machines = outcome.machines {
+        card[.cost] = ScoreFigure(value: MonthlyCost(machines, outcome, prices).total)
+      } else if let price, let rate = card[.traffic]?.value {
         let month = Int128(Int64(clamping: Int128(rate) * 2_592_000))
         card[.cost] = ScoreFigure(value: Int64(clamping: month * Int128(price) / 1_000_000_000))
       }
@@ -198,7 +203,7 @@ extension ScorecardTable {
     failureTitle = outcomes.contains(where: \.isDisturbed) ? "From the fault on" : "Failures"
     let hasSameLoad = outcomes.common(\.loadSignature) != nil
     isComparable = (hasSameLoad, hasSameLoad && outcomes.common(\.faults) != nil)
-    isCostOfTraffic = true
+    isCostOfTraffic = !pricesMachines
     isDisturbed = outcomes.contains(where: \.isDisturbed)
   }
 }

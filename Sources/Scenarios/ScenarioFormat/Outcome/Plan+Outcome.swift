@@ -33,6 +33,7 @@ extension Plan {
     outcome.published = published
     outcome.system = federation.map(summary)
     outcome.settings = settings
+    if kubernetes.count == groups.count { outcome.machines = machines(of: kubernetes) }
     return outcome
   }
 

@@ -1,8 +1,7 @@
-import FedsimControlPlane
-import FedsimJSON
 import FedsimPlans
 import FedsimResults
-import FedsimSimKernel
+import FedsimScenarioFormat
+import FedsimScorecards
 
 /// The monthly cost of a design, in millionths of a dollar.
 package struct DesignCost: Sendable {
@@ -21,45 +20,23 @@ package struct DesignCost: Sendable {
 
   /// `outcome` is that of `plan`, the design's trial without faults.
   init(_ design: Design, _ request: KubernetesRequest, plan: Plan, outcome: Outcome) {
-    let prices = request.prices
-    func size(of cluster: KubernetesPlan, in plan: Plan) -> (nodes: Int, control: Int64) {
-      let etcd = plan.groups[cluster.group]
-      let nodes = cluster.podNodeCount(of: etcd)
-      let dedicated = etcd.members.count { !$0.joinsLater } - (nodes - cluster.workerCount)
-      return (
-        nodes,
-        cluster.settings.isManaged ? prices.managedControlPlane : prices.node * Int64(dedicated)
-      )
+    var prices = request.prices
+    prices.regionGigabyte = request.base.prices.gigabyte
+    let others = request.base.current.map { $0.machines(of: $0.otherClusters) } ?? .init()
+    var all = plan.machines(of: plan.kubernetes)
+    if !design.kind.usesTodaysMachines {
+      all.workers += others.workers
+      all.controlPlaneMachines += others.controlPlaneMachines
+      all.managedControlPlanes += others.managedControlPlanes
     }
-    let others =
-      request.base.current.map { today in today.otherClusters.map { size(of: $0, in: today) } }
-      ?? []
-    let all =
-      plan.kubernetes.map { size(of: $0, in: plan) }
-      + (design.kind.usesTodaysMachines ? [] : others)
+    let cost = MonthlyCost(all, outcome, prices)
     let workers = design.workers.reduce(0) { $0 + $1.nodes }
     spareNodes = design.kind.usesTodaysMachines ? 0 : max(0, workers - request.nodes)
-    nodes = others.reduce(workers - spareNodes) { $0 + $1.nodes }
+    nodes = workers - spareNodes + others.workers
     machines = prices.node * Int64(nodes)
     headroom = prices.node * Int64(spareNodes)
-    let hubNodes = all.reduce(0) { $0 + $1.nodes } - nodes - spareNodes
-    controlPlanes = all.reduce(prices.node * Int64(hubNodes)) { $0 + $1.control }
-    let providers = plan.sites.map { ($0.name, $0.provider) }
-    func provider(_ name: String?) -> String? { providers.first { $0.0 == name }?.1 }
-    var (time, bytes, price): (Int128, Int128, Int128) = (0, 0, 0)
-    for run in outcome.runs {
-      time += Int128(run.endTime - (run.measuredFrom ?? outcome.warmup))
-      price += Int128(run.number(.zoneBytes) ?? 0) * Int128(prices.zoneGigabyte)
-      for record in run.records(of: .wanBytes) where record.window == nil {
-        let amount = Int128(record.value.scalar ?? 0)
-        let isInternal = provider(record.labels[.from]) == provider(record.labels[.to])
-        bytes += amount
-        price +=
-          amount * Int128(isInternal ? request.base.prices.gigabyte : prices.providerGigabyte)
-      }
-    }
-    let month: Int128 = 2_592_000_000_000_000
-    wanBytes = Int64(clamping: bytes * month / max(1, time))
-    traffic = Int64(clamping: price / 1_000 * month / max(1, time) / 1_000_000)
+    controlPlanes = cost.controlPlanes + cost.workers - machines - headroom
+    traffic = cost.traffic
+    wanBytes = cost.wanBytes
   }
 }

@@ -7,19 +7,6 @@ import FedsimSimKernel
 
 /// The input of a plan for Kubernetes.
 package struct KubernetesRequest: Sendable {
-  /// Monthly prices, and prices for 10^9 bytes, in millionths of a dollar.
-  package struct Prices: Sendable {
-    package var node: Int64 = 138_240_000
-    package var managedControlPlane: Int64 = 72_000_000
-    package var zoneGigabyte: Int64 = 20_000
-    package var providerGigabyte: Int64 = 90_000
-
-    /// The origin of the defaults.
-    package static let source: String =
-      "The defaults are AWS's list prices for us-east-1: an m5.xlarge and an EKS cluster for 720 "
-      + "hours in October 2023, and traffic in April 2026."
-  }
-
   package enum Balancer: String, CaseIterable, Sendable { case dns, anycast }
 
   /// The users, the sites, the outage to survive and the price of traffic between regions.
@@ -38,7 +25,7 @@ package struct KubernetesRequest: Sendable {
   package var utilization: Int64?
   /// Whether the users are those of the current scenario, if it has any.
   package var keepsUsers: Bool = true
-  package var prices: Prices = Prices()
+  package var prices: InfrastructurePrices = InfrastructurePrices()
   package var limits: [DesignLimit] = []
 
   /// Sorts the users and the sites, so that their order on the command line has no effect.
