@@ -102,62 +102,95 @@ let package = Package(
     .library(name: "ConsensusTesting", targets: ["ConsensusTesting"]),
   ],
   targets: [
-    // What everything stands on.
+    // Boxes for large values, a shared sort, and operations on buffers and bytes; `SimKernel`
+    // exports them.
     library("Containers", on: "Kernel", .standard),
+    // Simulated time, the event queue (`Agenda`), keyed random streams, the run digest.
     library("SimKernel", on: "Kernel", .standard, needs: ["Containers"]),
+    // The catalog of invariants, with their codes and descriptions.
     library("InvariantCatalogue", on: "Kernel", .standard),
+    // Histograms and confidence intervals.
     library("Statistics", on: "Kernel"),
 
-    // etcd: the Raft core, the store, and the member around both.
+    // Raft as in etcd-io/raft, as a value without I/O.
     library("RaftCore", on: "Etcd", needs: ["Containers"]),
+    // The log lines, messages and errors that etcd's Raft prints.
     library("RaftText", on: "Etcd", .unoptimized, needs: ["RaftCore"]),
+    // etcd's store: revisions, transactions, compaction, quota, watches and leases.
     library("KeyValue", on: "Etcd", .standard, needs: ["Containers"]),
+    // The etcd member around the core: disk, group commit, ReadIndex batching, snapshots.
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
-    // Kubernetes: the building blocks of controllers, and the processes of a cluster.
+    // The parts of client-go that controllers share: work queues, rate limiters, backoff, and the
+    // list and watch loop of informers.
     library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
+    // One Kubernetes cluster as a value: API servers, managers with their controllers, kubelets,
+    // users and add-ons such as GitOps controllers; the defaults of versions and distributions.
     library("ControlPlane", on: "Kubernetes", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
-    // Clusters that exchange their objects.
+    // One cluster's federation logic as a value: the catalog that gives each object a key, watches,
+    // hub, agents, placement, health checks and service discovery; also the staleness ledger and
+    // the invariant conditions that both simulators use.
     library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
-    // Scenarios and reports.
+    // Text width, line wrapping, number formatting, and the escaping of users' text for shells,
+    // terminals, Markdown and CSV.
     library("Text", on: "Formats", .standard),
+    // A JSON parser that reports source positions, a writer, and the field tables from which a
+    // file's encoder, decoder and schema derive.
     library("JSON", on: "Formats", .unoptimized, needs: ["Containers", "Text"]),
+    // The lines and fields of a CSV file.
     library("CSV", on: "Formats", needs: ["Containers"]),
+    // A YAML parser that builds the same tree; `import` also reads large or truncated JSON with it.
     library("YAML", on: "Formats", needs: ["JSON"]),
+    // Text from terminals and web pages: removing color codes and prefixes, and finding the
+    // documents in it.
     library("Paste", on: "Formats"),
+    // The metric declarations, evaluation of expectations, and result files.
     library("Results", on: "", .unoptimized, needs: ["JSON", "SimKernel", "Statistics"]),
+    // The rows by which every design is judged, and their definitions in terms of metrics.
     library("Scorecards", on: "", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
+    // Cloud regions, their round trips, and disk and jitter profiles.
     library("Regions", on: "Scenarios", .unoptimized, needs: ["CSV", "SimKernel"]),
+    // `Plan`, the validated input of a run.
     library(
       "Plans", on: "Scenarios", .unoptimized,
       needs: ["SimKernel", "Federation", "Controllers", "ControlPlane", "Results"]),
+    // The key declarations, and the reader that returns a `Plan` or diagnostics.
     library(
       "ScenarioFormat", on: "Scenarios", .unoptimized, embeds: ["Gallery"],
       needs: [
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
         "Results", "Plans", "ControlPlane", "YAML",
       ]),
+    // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
+    // scenario with its call graph from them.
     library(
       "ClusterImport", on: "Scenarios", .unoptimized,
       needs: [
         "Text", "JSON", "YAML", "Paste", "SimKernel", "Regions", "ControlPlane", "Plans",
         "ScenarioFormat",
       ]),
+    // The search for promising layouts by quorum arithmetic.
     library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
+    // The planners for etcd and Kubernetes, which generate scenarios and check their results
+    // against requirements.
     library(
       "Topologies", on: "Scenarios", .unoptimized,
       needs: [
         "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text",
         "Plans", "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation",
       ]),
+    // The changes that `--advise` tries and the judgment of their effects; the names of real flags
+    // and fields.
     library(
       "Advice", on: "Scenarios", .unoptimized,
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
         "Federation", "LayoutSearch", "Text",
       ]),
+    // The report model with its terminal, Markdown and HTML renderers; the reports of each command;
+    // export formats.
     library(
       "Reporting", on: "Reports", .unoptimized,
       needs: [
@@ -165,10 +198,13 @@ let package = Package(
         "LayoutSearch", "Advice",
       ]),
 
-    // How long and how much: what `fedsim run` simulates.
+    // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
+    // and partitions; and the arrivals, keys and endpoints of loads.
     library(
       "SimEngine", on: "Simulation",
       needs: ["SimKernel", "RaftCore", "KeyValue", "RaftHost", "Federation", "Results", "Plans"]),
+    // The clients, operators, Kubernetes clusters and federation that use the engine, and the
+    // observers that measure them.
     library(
       "Experiments", on: "Simulation",
       needs: [
@@ -176,34 +212,46 @@ let package = Package(
         "RaftHost", "Federation", "Controllers", "ControlPlane",
       ]),
 
-    // Whether it can go wrong: hostile worlds for any protocol.
+    // The linearizability checker for client histories.
     library("Linearizability", on: "Testing", .standard),
+    // The readers of Jepsen logs, EDN and JSON Lines histories, for `check-history`.
     library("Histories", on: "Testing", needs: ["JSON", "Linearizability"]),
+    // The fault-injection simulator, which runs a trial against any protocol.
     library("HostileWorld", on: "Testing", .standard, needs: ["SimKernel"]),
+    // Invariant checkers for consensus, storage and recovery.
     library(
       "Invariants", on: "Testing", .standard,
       needs: ["SimKernel", "InvariantCatalogue", "KeyValue", "HostileWorld"]),
+    // Generating trials from seeds, checking their coverage, and shrinking failures.
     library("Swarm", on: "Testing", .standard, needs: ["SimKernel", "HostileWorld"]),
+    // The public library for testing a protocol: simulation, replay, failure reports, fixtures, and
+    // adapters for async code and blocking storage.
     library(
       "ConsensusTesting", on: "Testing", .standard,
       needs: ["Text", "SimKernel", "HostileWorld", "Invariants", "Swarm", "Linearizability"]),
 
-    // What fedsim is held against.
+    // A simple reference Raft, with which each step of the core is compared.
     library(
       "RaftConduct", on: "Evidence",
       needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost", "HostileWorld"]),
+    // fedsim's etcd member as a system under test, and the catalog of mutants.
     library(
       "RaftSubject", on: "Evidence",
       needs: [
         "SimKernel", "RaftCore", "RaftText", "KeyValue", "RaftHost", "RaftConduct", "HostileWorld",
         "Invariants", "Swarm", "ConsensusTesting", "Linearizability",
       ]),
+    // Federated clusters as a system under test, with their invariants.
     library(
       "FederationSubject", on: "Evidence",
       needs: [
         "SimKernel", "KeyValue", "Federation", "Controllers", "HostileWorld", "ConsensusTesting",
       ]),
+    // Running and writing etcd-io/raft's data-driven test files.
     library("Conformance", on: "Evidence", .unoptimized, needs: ["RaftCore", "RaftText"]),
+    // Comparisons with measurements of etcd and Kubernetes, with published election times and with
+    // formulas for federations; fitting of processing times; exhaustive search of a small Raft
+    // group's states.
     library(
       "Validation", on: "Evidence",
       needs: [
@@ -211,10 +259,12 @@ let package = Package(
         "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
-    // The programs.
+    // The worker pool, batches of runs, shards and the cache of kept runs, independent of the
+    // command line.
     library(
       "Runner", on: "Programs", .unoptimized,
       needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
+    // The everyday commands: argument parsing and output.
     library(
       "Commands", on: "Programs", .unoptimized,
       needs: [
@@ -222,7 +272,9 @@ let package = Package(
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
         "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
       ]),
+    // The main executable.
     program("fedsim", needs: ["Commands"]),
+    // The commands that check and validate fedsim, such as `check` and `calibrate`.
     program(
       "fedsim-evidence",
       needs: [
@@ -316,7 +368,7 @@ let package = Package(
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
         "Text", "Regions", "KeyValue", "RaftHost", "SimEngine", "CSV", "ClusterImport",
-        "SimulationSupport",
+        "SimulationSupport", "ConsensusTesting", "ControlPlane", "Scorecards", "Controllers",
       ], exclude: ["Releases", "testdata"]),
     tests("TidyTests", needs: ["TestSupport"]),
   ]

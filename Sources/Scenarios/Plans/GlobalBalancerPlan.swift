@@ -21,11 +21,21 @@ public struct HealthCheckPlan: Equatable, Sendable {
 
 /// A global load balancer, which probes every site and sends users to the nearest healthy one.
 public struct GlobalBalancerPlan: Equatable, Sendable {
-  /// The products whose defaults are known. The manual's page on end users has their sources.
+  /// The products whose defaults are known.
   public enum Preset: String, CaseIterable, Hashable, Sendable {
     /// These two stand for `route53` and `google`.
     case dns, anycast
     case route53, trafficManager, google, k8gb
+
+    /// The origin of the preset's defaults.
+    package var source: String {
+      switch self {
+      case .dns, .route53: "Route 53 Developer Guide, April 2023"
+      case .trafficManager: "Azure's documentation of endpoint monitoring, June 2023"
+      case .anycast, .google: "`gcloud compute health-checks create http`"
+      case .k8gb: "k8gb 0.20.0, `resolver/config.go`; the timeout is assumed"
+      }
+    }
   }
 
   public let preset: Preset

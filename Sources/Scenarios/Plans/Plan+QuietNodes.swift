@@ -14,7 +14,20 @@ extension Plan {
     .walFsync, .backendCommit, .apiRejected, .objectWriteRate, .objectWrites, .objectBytes,
   ]
 
-  /// Returns whether a run may skip the Lease renewals of the healthy nodes of `cluster`.
+  /// Returns whether a run may skip the Lease renewals of the healthy nodes of `cluster`. A sweep
+  /// that varies `nodes`, or looks at `metricsOfKubeletCalls`, skips none either, unless for the
+  /// former `skipIdleHeartbeats` is true.
+  ///
+  /// The run itself skips none if the renewals would need more than one write for each fsync, half
+  /// of their seats, or a tenth of a processor, a link or a disk. With `sharedProcessors`, any load
+  /// counts. Otherwise two nodes stay simulated for each zone and API server, and the others count
+  /// as renewed on schedule while all of the following hold:
+  /// - etcd has a leader, the managers run, and the path from the node to etcd has no fault, packet
+  ///   loss or queue.
+  /// - A renewal takes at most a second, or less if `nodeGrace` is below 31 s.
+  /// - In the last second, no member's processor, apply loop, disk or link was more than half busy.
+  /// - The database is below 90% of its quota.
+  /// - Any absent etcd member is so far behind that it needs a snapshot anyway.
   public func maySkipRenewals(of cluster: KubernetesPlan) -> Bool {
     let etcd = groups[cluster.group]
     let isWanted = etcd.skipsIdleHeartbeats ?? (cluster.workerCount > Self.quietNodesAbove)

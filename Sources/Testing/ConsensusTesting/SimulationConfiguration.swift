@@ -1,37 +1,39 @@
 /// The configuration of a subject's test. Every value has a default that suits a small consensus
 /// protocol.
 public struct SimulationConfiguration: Sendable {
-  /// Sizes of the cluster; odd ones are drawn more often.
+  /// The cluster sizes; odd ones are drawn more often.
   public var members: ClosedRange<Int> = 3...5
-  /// Nodes beyond the members that wait to be added.
+  /// The number of extra nodes that run but are not in `io.members`.
   public var spares = 0
   /// The operator's commands, with which the default trials change the members. Such trials have
   /// one or two spares unless `spares` is set, and two to eight commands beyond `maximumFaults`.
   public var commands: [CommandChoice] = []
-  /// The names that some node must pass to `io.reached` in some run, or else the test fails.
+  /// The names that some node must pass to `io.reached` in some run, or else the test fails. They
+  /// are not required of one seed or one shard.
   public var requiredPoints: [String] = []
   /// The checks of every run.
   public var checks: Checks = .all
   /// The codes of single invariants that the protocol does not promise, such as "R8".
   public var disabledInvariants: [String] = []
-  /// The limit on the nodes that are down or recovering at once; nil for none. A fault spares the
-  /// nodes whose crash would exceed it. A restarted node is recovering until its
-  /// `isRecoveringFromPeers` turns from true to false, or else until no fault has been active for
-  /// ten times `timescale`.
+  /// The limit on the nodes that are down or recovering at once; nil for none. Crashes and disk
+  /// errors, even scripted ones, spare the nodes that would exceed it. A restarted node is
+  /// recovering until its `isRecoveringFromPeers` turns from true to false, or else until no fault
+  /// has been active for ten times `timescale`.
   public var downLimit: DownLimit?
-  /// Phase 1, in which faults strike.
+  /// The time during which faults occur.
   public var duration: SimDuration = .seconds(10)
-  /// The time within which a healed cluster must answer.
+  /// The time after the faults in which every client must be served.
   public var recoveryLimit: SimDuration = .seconds(30)
   /// The time after which the subject suspects a silent node, such as its election timeout. Faults
   /// are drawn from a twentieth of it to ten times as long, and links are at least ten times
   /// faster.
   public var timescale: SimDuration = .milliseconds(300)
-  /// The number of clients that call.
+  /// The number of clients, apart from readers. There are no readers with `1...1`, without gets, or
+  /// with a `historyCheck`.
   public var clients: ClosedRange<Int> = 2...4
   /// The load of each client.
   public var load = ClientLoad()
-  /// The kinds of faults that may strike.
+  /// The kinds of faults that may occur. Assigning a list also replaces `FaultKind.diskErrors`.
   public var faultKinds: [FaultKind] = FaultKind.defaults
   /// Whether the subject handles disk errors; `simulate` takes it from the node type. Setting it
   /// adds `FaultKind.diskErrors` to `faultKinds`, or removes them. Syncs fail on a disk with room
@@ -44,37 +46,32 @@ public struct SimulationConfiguration: Sendable {
   }
   /// The greatest number of faults in one run. Trials with only crashes have three times as many.
   public var maximumFaults = 16
-  /// Beyond what a quorum survives disks also lie about what is durable. Then only wrong answers to
-  /// clients count: `linearizable` and `historyCheck`.
+  /// With `.beyond`, disks may lose durable data, and only the responses to clients and your own
+  /// invariants are checked.
   public var budget: FaultBudget = .quorumSafe
-  /// Events after which a run is undecided.
+  /// The number of events after which a trial is undecided, which fails the test.
   public var eventLimit: UInt64 = 2_000_000
   /// The number of excess messages on one link at which a test fails with a message storm; nil to
   /// allow storms. A link may carry 1,000 messages per `timescale` and four per client request.
   public var messageStormLimit: Int? = 5_000
-  /// The time that a healed core may take to find a leader in a trial, for subjects whose probe
-  /// shows leaders. With it `recovers` asks for a leader that stays and, in trials that go on for a
-  /// while once all is calm, for logs and states that become equal (L3 to L5). Nil, the default,
-  /// asks only that clients get answers.
+  /// Your election timing, from which the limits of L3 to L5 follow; it needs a probe. With nil,
+  /// recovery requires only that clients are served.
   public var electionDeadline: (@Sendable (Trial) -> ElectionDeadline)?
-  /// The times that the subject keeps to in a trial while nothing disturbs it; nil, the default,
-  /// for none.
+  /// The time limits that the protocol meets while no fault is active; nil for none.
   public var steadyStateLimits: (@Sendable (Trial) -> SteadyStateLimits)?
-  /// The largest error in the rates of clocks, either way, at which leases of leaders must exclude
-  /// each other, in parts per million.
+  /// The clock drift, in parts per million, up to which leader leases (`probe.leaseEnd`) must not
+  /// overlap.
   public var clockBound: Int64 = 500
-  /// Steps after which the search for a legal order of a history is undecided.
+  /// The number of states after which the linearizability check is undecided.
   public var searchLimit = 2_000_000
-  /// Runs that may be spent on making a failing trial smaller.
+  /// The number of runs that shrinking may use.
   public var shrinkLimit = 600
-  /// Events that all of these runs may take together.
+  /// The number of events that shrinking may use.
   public var shrinkEventLimit: UInt64 = 20_000_000
-  /// Time on the clock of the machine for all runs that follow a failure, after which the smallest
-  /// trial so far is reported; nil to give up only runs that do not end, so that the report is the
-  /// same on every machine.
+  /// The wall-clock time that shrinking may use; nil for no limit, so that the report is the same
+  /// on every machine.
   public var shrinkTimeLimit: Duration? = .seconds(60)
-  /// Whether a subject that traps has failed like any other. On Linux its runs then have a thread
-  /// of their own; elsewhere, or if false, a trap ends the process.
+  /// Whether a trap is reported as a failure instead of ending the process. It works only on Linux.
   public var catchesTraps = true
   /// The CPU time that a node may spend on one event before the trial fails as a hang; nil for no
   /// limit. It applies only where `catchesTraps` does.
@@ -82,13 +79,13 @@ public struct SimulationConfiguration: Sendable {
   /// The real time for which a failing trial is paused in one rerun, so that a node that uses the
   /// system clock behaves differently and is reported for that; nil to skip this rerun.
   public var systemClockPause: Duration? = .seconds(3)
-  /// Every how many runs one is repeated to see that it goes the same way.
+  /// One trial in this many is run twice and compared.
   public var determinismInterval = 50
   /// The source of trials; nil for `DefaultTrialSource`.
   public var source: (any TrialSource)?
-  /// The folder in which failing trials are kept and found again.
+  /// Where failing trials are saved; also `.folder(path)` or `.none`.
   public var fixtures: FixtureFolder = .besideTest
-  /// A check of one's own on what clients saw, such as one with a model for custom operations.
+  /// A check of your own on the clients' history, such as one with a model for custom operations.
   public var historyCheck: (@Sendable ([OperationRecord]) -> Finding?)?
 
   public init() {}

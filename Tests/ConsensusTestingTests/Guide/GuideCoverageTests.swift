@@ -47,11 +47,7 @@ final class GuideCoverageTests: XCTestCase {
       in: "Notes", atLeast: 39)
   }
 
-  func testEveryFaultKindAndSettingIsNamed() throws {
-    try expect(FaultKind.allCases.map(\.rawValue), in: "Faults", atLeast: 26)
-    try expect(
-      properties(of: SimulationConfiguration()) + properties(of: ClientLoad()).map { "load." + $0 },
-      in: "Settings", atLeast: 36)
+  func testEveryTimeLimitAndCommandIsNamed() throws {
     try expect(properties(of: SteadyStateLimits()), in: "Time limits", atLeast: 7)
     try expect(CommandChoice.Effect.allCases.map(\.rawValue), in: "Operator commands", atLeast: 12)
   }

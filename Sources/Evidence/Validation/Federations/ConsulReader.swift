@@ -2,6 +2,22 @@ import FedsimResults
 import FedsimScenarioFormat
 
 /// Reads the measurements of three Consul datacenters, dc1 to dc3, with three servers each.
+///
+/// The file has `trials[]` with a `kind` and `rtt_ms`. These are the fields of each kind:
+/// - All kinds: `rtt_ms` is a string with the round trips dc1-dc2, dc1-dc3 and dc2-dc3.
+///   `raft_multiplier` sets the election timeout, and trials that are `disturbed` are left out.
+///   `summary` has an entry for each kind of lookup, whose name ends with its mode. A DNS lookup is
+///   simulated as a stale one, and the agent's cache not at all. All kinds of lookup run at once,
+///   with 15 seeds for a cut and 45 for the loss of servers.
+/// - `lookups`, `changes`, `entries`: The `min`, `p50` and `max` of each lookup; the `p50` of
+///   `check fails` between two datacenters, for which a lookup in every millisecond stands in;
+///   `write_ms.n` and the `p50` of each secondary.
+/// - `cut`, `quorum`, `remote-leader`: `seconds`, `how` (`kill` or `silence`), `survivor`, and the
+///   `calls` and `no_answer_within_5s_s` of each lookup. The simulated survivor is the leader if it
+///   was in most trials. Also `slower_than_1s_s` and `errors_s` of the failover query,
+///   `first_server_marked_failed_s`, `all_servers_marked_failed_s`, `dc2_answers_after_heal_s`,
+///   `entry_seen_after_heal_s` and `new_leader_s`. Failover queries are left out if dc3 is nearer
+///   to dc1 than dc2 is.
 struct ConsulReader {
   /// The round trips and the Raft timing of a trial.
   struct Site: Hashable, Sendable {

@@ -2,6 +2,27 @@ import FedsimResults
 import FedsimScenarioFormat
 
 /// Reads the measurements of one mode of Karmada, push or pull.
+///
+/// A file has `round_trip_to_hub_ms.MEMBER`, and these sections under `push` and `pull`:
+/// - `configmap`, `deployment`, and both with `_to_one_member`: Under `create`, `update` and
+///   `delete`: the number of `objects`, and in `stages_ms` the `p50` of `acknowledged`,
+///   `applied.MEMBER` and `template_status_complete`. The time of `acknowledged` is added to the
+///   simulated times, which start at the commit. For ConfigMaps, `calls_per_object[]` has `server`,
+///   `component` and `calls`.
+/// - `bursts.NAME`, `deployment_bursts.NAME`: `operation`, `objects`, `submitted_in_s` and
+///   `last_arrival_s`. The simulated value is the largest lag plus the time of submission.
+/// - `endpoint_slice."from MEMBER"`: The `p50` of `slice_in.MEMBER` in `stages_ms`.
+/// - `changed_by_hand."KIND edit"`, or `delete`: `restored_ms.MEMBER.p50`.
+/// - Lists whose names begin with `member_cut` or `hub_cut`: The set-up is `cut_members`,
+///   `cut_seconds`, `failover_enabled`, `toleration_seconds`, `deployments` and
+///   `update_stream.sent_after_cut_s`. The results are `clusters.MEMBER.not_ready_after_cut_s`, the
+///   exits in `process_events[]`, `lag_s.max` and `caught_up_after_heal_s` in
+///   `update_stream.MEMBER`, and `ready_elsewhere_after_cut_s.max` and `ran_twice_s.p50` in
+///   `failover`.
+///
+/// Changed flags are listed by process, in a trial's `flags`, in `setup.flags_changed` or in
+/// `setup.flags_changed.SECTION`. The controller manager's `--kube-api-qps` and `--cluster-api-qps`
+/// and the agent's `--leader-elect` have an effect.
 struct KarmadaReader {
   /// A member cluster.
   struct Member: Sendable {

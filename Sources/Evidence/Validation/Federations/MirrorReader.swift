@@ -2,6 +2,18 @@ import FedsimResults
 import FedsimScenarioFormat
 
 /// Reads the measurements of `etcdctl make-mirror`.
+///
+/// The file has `trials[]` with a `kind` and `rtt_ms`. These are the fields of each kind:
+/// - `steady`: The mirror's `place` (`source` or `destination`), the `rate` and `seconds` of the
+///   puts, and `lag_ms.p50` and `delivered_per_s` in `summary`. The latter is compared if it is
+///   below 95% of the rate.
+/// - `backlog`, `first-copy`: `place`, and `keys` with `per_s` or `last_ms` in `summary`. A
+///   scenario cannot pause a mirror or start it late, so both are simulated as a burst of puts,
+///   without the time to connect and to list the keys.
+/// - `cut`: `seconds`, `compacted`, and for each mirror in `summary[]` its `place`, `exit_status`,
+///   `caught_up_after_heal_s`, and `deleted_keys_still_there` in `after_manual_restart` or else in
+///   `after_heal`. The simulated mirror has 40 keys and two puts a second, and five keys are
+///   deleted during the cut.
 struct MirrorReader {
   /// Where the mirror ran, and how far its clusters were apart.
   private struct Site: Hashable, Sendable {

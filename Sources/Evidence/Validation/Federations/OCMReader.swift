@@ -2,6 +2,11 @@ import FedsimResults
 import FedsimScenarioFormat
 
 /// Reads the measurements of Open Cluster Management's work agent.
+///
+/// The file has `trials[]` with a `kind` and `rtt_ms`. These are the fields of each kind:
+/// - `single`, `burst`: `objects`; in `summary`, `in_member_ms` of `create` and `update` and
+///   `reported_ms` of `delete`, with `p50` for single changes and `max` for bursts; the first and
+///   last of `steps.OPERATION.start_s`.
 enum OCMReader {
   private struct Setup: Hashable, Sendable {
     var isBurst: Bool

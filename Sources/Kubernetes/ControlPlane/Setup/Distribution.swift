@@ -42,10 +42,10 @@ public enum Distribution: String, CaseIterable, Hashable, Sendable {
       // kubeadm's feature gate ControlPlaneKubeletLocalMode.
       settings.usesLocalAPIServer = version.minor >= 33
     case .k3s, .rke2:
-      // k3s-io/docs, architecture.md.
+      // k3s-io/docs, architecture.md. For RKE2, see rancher/rke2#9959.
       (settings.hasPodsOnControlPlane, settings.usesLocalAPIServer) = (true, true)
       // RKE2 has static pods with kubeadm's probes (rancher/rke2, pkg/podtemplate), while k3s is
-      // one process (k3s-io/k3s, pkg/daemons/executor/embed.go and install.sh).
+      // one process (k3s-io/k3s, pkg/daemons/executor/embed.go as of 2021, and install.sh).
       if self == .k3s { (settings.supervisor, settings.livenessThreshold) = (.systemd, nil) }
     case .openshift:
       // bindata/assets in openshift/cluster-kube-controller-manager-operator, and in the operators

@@ -79,7 +79,7 @@ extension ScenarioSchema {
         + "zones, unless a list such as [10, 1, 1] gives the count for each zone."),
     Key.stored(
       "distribution", \.settings.distribution, .choice(),
-      "The distribution, which sets the defaults of other keys. The manual's page on Kubernetes "
+      "The distribution, which sets the defaults of other keys. The manual's page of defaults "
         + "lists them with their sources. `eks`, `gke` and `aks` have a managed control plane."),
     Key.manual(
       "users", .list(.region, 1...256),
@@ -88,7 +88,7 @@ extension ScenarioSchema {
     Key.manual(
       "version", .text, fallback: quoted("\(KubernetesVersion.measured)"),
       "The Kubernetes release, from 1.\(KubernetesVersion.knownMinors.lowerBound) on. It "
-        + "determines some defaults and mechanisms, which the manual's page on Kubernetes lists "
+        + "determines some defaults and mechanisms, which the manual's page of defaults lists "
         + "with their sources."
     ),
     Key.manual(

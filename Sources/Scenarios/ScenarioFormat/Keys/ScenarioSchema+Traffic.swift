@@ -87,7 +87,7 @@ extension ScenarioSchema {
     [
       SchemaField(
         "preset", balancerPresets, fallback: "\"dns\"",
-        "The product whose defaults apply. The manual's page on end users lists them.")
+        "The product whose defaults apply. The manual's page of defaults lists them.")
     ] + healthCheckKeys.object.fields.map { $0.optional(fallback: fromPreset) } + [
       SchemaField(
         "ttl", .duration(.between("0s", "24h")),

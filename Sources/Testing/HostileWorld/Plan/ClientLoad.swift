@@ -2,21 +2,28 @@ import FedsimSimKernel
 
 /// A mix of operations from which scripts are written: closed loops with random think times.
 public struct ClientLoad: Hashable, Sendable {
+  /// The number of requests of each client, 40 by default.
   public var operations: Int
+  /// The number of keys, 2 by default.
   public var keys: Int
-  /// Weights of gets, puts and compare-and-swaps.
+  /// The share of gets, 4 by default.
   public var getWeight: Int
+  /// The share of puts, 4 by default.
   public var putWeight: Int
+  /// The share of compare-and-swaps, 2 by default.
   public var swapWeight: Int
-  /// Weight of the subject's own operations: `custom(0, argument:)`, the argument below 2^40.
+  /// The share of the protocol's own operations, `custom(0, argument:)` with an argument below
+  /// 2^40.
   public var customWeight = 0
-  /// Whether one client in two has a session, under which it asks again what was not answered in
-  /// time. The subject must answer `openSession`.
+  /// Whether half of the clients have a session, under which they retry after a timeout. The
+  /// protocol must answer `openSession`.
   public var hasSessions = false
-  /// Every compare-and-swap expects a key that holds nothing: registers are written once.
+  /// Whether every compare-and-swap expects an empty key, as for single-decree Paxos.
   public var writesOnce = false
-  /// Mean of the exponential time between calls.
+  /// The mean pause between requests, 150 ms by default.
   public var think: SimDuration
+  /// The time that a client waits for a response, 1 s by default. It asks every node before it
+  /// returns to one. After the faults, it waits up to eight times as long if responses come late.
   public var timeout: SimDuration
 
   public init(

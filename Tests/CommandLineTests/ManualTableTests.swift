@@ -1,0 +1,241 @@
+import ConsensusTesting
+import FedsimControllers
+import FedsimFederation
+import FedsimScenarioFormat
+import FedsimSimKernel
+import FedsimTestSupport
+import Foundation
+import XCTest
+
+@testable import FedsimClusterImport
+@testable import FedsimControlPlane
+@testable import FedsimPlans
+@testable import FedsimScorecards
+
+/// Generates the pages whose tables repeat the code or the scenarios. `.ci/update` writes them.
+final class ManualTableTests: XCTestCase {
+  func testTheDefaultsAreCurrent() throws {
+    try check(
+      "Sources/Documentation/defaults.md", title: "Defaults of real systems",
+      [distributions, try versions(), balancers, importedFlags, scorecardRows])
+  }
+
+  func testTheGalleryIsCurrent() throws {
+    var rows: [String: [[String]]] = [:]
+    for path in Repository.files(below: "scenarios", withExtension: "json").sorted() {
+      let bytes = Array(try Repository.text(of: path).utf8)
+      guard let plan = ScenarioReader.read(bytes: bytes, name: path).plan else {
+        return XCTFail("\(path) is not a scenario")
+      }
+      let name = URL(filePath: path).deletingPathExtension().lastPathComponent
+      rows[Self.topic(of: plan, at: path), default: []].append([
+        "[\(name)](../../\(path))", plan.question.isEmpty ? plan.title : plan.question,
+      ])
+    }
+    XCTAssertEqual(Set(rows.keys), Set(Self.topics))
+    try check(
+      "Sources/Documentation/gallery.md", title: "Scenario gallery",
+      ["[This page](../../scenarios/README.md) says how to run them.\n"]
+        + Self.topics.map { "## \($0)\n\n" + table(["Scenario", "Question"], rows[$0] ?? []) })
+  }
+
+  func testTheSettingsOfConsensusTestsAreCurrent() throws {
+    func settings(of value: Any, in file: String, prefix: String = "") throws -> [[String]] {
+      let source = try Repository.text(of: "Sources/Testing/\(file).swift")
+      return try Mirror(reflecting: value).children.compactMap(\.label).map { name in
+        let (comment, line) = try declaration(of: "public var \(name)", in: source)
+        let value = line.firstRange(of: " = ").map {
+          "`\(line[$0.upperBound...].prefix { $0 != " " })`"
+        }
+        return ["`\(prefix)\(name)`", value ?? "", comment]
+      }
+    }
+    let faults = FaultKind.allCases.map { kind in
+      let isDefault = FaultKind.defaults.contains(kind) ? "Yes" : "No"
+      return [
+        "`\(kind.rawValue)`",
+        FaultKind.diskErrors.contains(kind) ? "With `handlesDiskErrors`" : isDefault,
+        kind.rule.summary.prefix(1).uppercased() + kind.rule.summary.dropFirst() + ".",
+      ]
+    }
+    try check(
+      "Sources/Testing/Guide/settings.md", title: "Settings and faults of ConsensusTesting",
+      [
+        "## Settings\n\nThe closure of `simulate` changes these. Its argument `runs` is 300 "
+          + "by default.\n\n"
+          + table(
+            ["Setting", "Default", "Meaning"],
+            try settings(
+              of: SimulationConfiguration(), in: "ConsensusTesting/SimulationConfiguration")
+              + settings(of: ClientLoad(), in: "HostileWorld/Plan/ClientLoad", prefix: "load.")),
+        "## Faults\n\nThe [reference](reference.md#faults) says what some of them need.\n\n"
+          + table(["`FaultKind`", "Default", "Effect"], faults),
+      ])
+  }
+
+  // MARK: Defaults
+
+  private var distributions: String {
+    typealias Column = (Distribution, KubernetesSettings) -> String
+    func timers(_ election: KubernetesSettings.Election) -> String {
+      [election.leaseDuration, election.renewDeadline, election.retryPeriod].map(\.text)
+        .joined(separator: ", ")
+    }
+    func keys(_ pairs: KeyValuePairs<String, String>) -> String {
+      pairs.isEmpty ? "as upstream" : pairs.map { "`\($0): \($1)`" }.joined(separator: ", ")
+    }
+    let rows: KeyValuePairs<String, Column> = [
+      "Managed control plane": { "\($1.isManaged)" },
+      "Pods on the control plane": { "\($1.hasPodsOnControlPlane)" },
+      "Its kubelets use the local API server": { "\($1.usesLocalAPIServer)" },
+      "API servers use all etcd members": { own, _ in "\(own.usesAllEtcdMembers)" },
+      "Restarted by": { "\($1.supervisor)" },
+      "Failed probes before a restart": { $1.livenessThreshold.map { "\($0)" } ?? "never" },
+      "Seats": { "\($1.seats)" },
+      "A controller's calls": { Self.text(of: $1.callLimit) },
+      "Lease, renew deadline and retry": { timers($1.election) },
+      "The same for the scheduler": { timers($1.schedulerElection ?? $1.election) },
+      "Pods per node": { "\($1.maxPods)" },
+      "Nodes above which a zone is large": { "\($1.largeZoneThreshold)" },
+      "etcd": { own, _ in keys(own.etcdSettings) },
+      "etcd on Azure and IBM Cloud": { own, _ in keys(own.etcdSettingsOnSlowDisks) },
+    ]
+    return """
+      ## Distributions
+
+      `distribution` sets these defaults in Kubernetes \(KubernetesVersion.measured), and a key that
+      you set wins. Everything else is assumed to be as upstream, because providers do not publish
+      their flags. A managed control plane is assumed to have three machines in three zones.
+      OpenShift runs pods on its control plane if it has no workers.
+      [The code](../Kubernetes/ControlPlane/Setup/Distribution.swift) has the source of each value,
+      and the values of earlier versions.
+
+
+      """
+        + table(
+          ["Setting"] + Distribution.allCases.map { "`\($0.rawValue)`" },
+          rows.map { title, value in
+            [title] + Distribution.allCases.map { value($0, $0.settings(version: .measured)) }
+          })
+  }
+
+  private static func text(of limit: RateLimit) -> String {
+    "\(limit.rate / RateLimit(perSecond: 1).rate) per second"
+  }
+
+  private func versions() throws -> String {
+    let source = try Repository.text(
+      of: "Sources/Kubernetes/ControlPlane/Setup/KubernetesVersion.swift")
+    let values: KeyValuePairs<String, (KubernetesVersion) -> String> = [
+      "nodeGrace": { $0.nodeGrace.text }, "connectionTimeout": { $0.connectionTimeout.text },
+      "watchRetryPeriod": { "\($0.watchRetryPeriod.nanoseconds / 1_000_000_000) s" },
+      "nodeWorkers": { "\($0.nodeWorkers)" },
+      "taintsInSamePass": { "\($0.taintsInSamePass)" },
+      "renewsWithoutReading": { "\($0.renewsWithoutReading)" },
+      "kubeletCallLimit": { Self.text(of: $0.kubeletCallLimit) },
+      "closesConnectionAfterFailedHeartbeats": { "\($0.closesConnectionAfterFailedHeartbeats)" },
+      "marksDisruptionTargets": { "\($0.marksDisruptionTargets)" },
+      "hasSeparateTaintEviction": { "\($0.hasSeparateTaintEviction)" },
+      "seatWaitLimit": {
+        $0.seatWaitLimit(forTimeout: .seconds(20)).text + " of a timeout of 20 s"
+      },
+      "hasResilientWatchCache": { "\($0.hasResilientWatchCache)" },
+    ]
+    XCTAssertEqual(source.matches(of: /minor >= |contains\(minor\)/).count, values.count)
+    let all = KubernetesVersion.knownMinors.map(KubernetesVersion.init(minor:))
+    let rows = try values.map { name, value in
+      let changes = zip(all, all.dropFirst()).filter { value($0) != value($1) }
+      return [
+        try declaration(of: " \(name)", in: source).comment.replacing("Returns how", with: "How"),
+        ([value(all[0])] + changes.map { "\(value($1)) from \($1)" }).joined(separator: "; "),
+      ]
+    }
+    return "## Versions\n\nThe mechanisms follow the source of Kubernetes \(all[all.count - 1]). "
+      + "Earlier versions differ only in these points.\n\n" + table(["Behavior", "Value"], rows)
+  }
+
+  private var balancers: String {
+    let rows = GlobalBalancerPlan.Preset.allCases.map { preset in
+      let plan = GlobalBalancerPlan(preset)
+      return [
+        "`\(preset.rawValue)`",
+        plan.check.interval.text + (plan.pausesBetweenProbes ? " after each result" : ""),
+        plan.check.timeout.text, "\(plan.check.threshold)", "\(plan.recoveryThreshold)",
+        plan.isProxy ? "None" : plan.timeToLive.text, preset.source,
+      ]
+    }
+    return "## Global load balancers\n\n"
+      + table(["Preset", "Interval", "Timeout", "Failures", "Successes", "TTL", "Source"], rows)
+  }
+
+  private var importedFlags: String {
+    "## Imported flags\n\n`fedsim import` recognizes only these flags. It applies "
+      + "[some of them](starting.md#flags), and warns of the others.\n\n"
+      + table(
+        ["Program", "Flags"],
+        Component.allCases.map {
+          [$0.rawValue, $0.flags.map { "`\($0)`" }.joined(separator: ", ")]
+        })
+  }
+
+  private var scorecardRows: String {
+    let rows = ScoreRow.allCases.map { row in
+      let weight = ScoreRow.weights.first { $0.row == row }.map { "\($0.weight)" } ?? ""
+      return [row.title, "`\(row.rawValue)`", row.subject, weight]
+    }
+    return "## Scorecard rows\n\nThe [weight](reports.md#which-harm-comes-first) applies to "
+      + "a figure "
+      + "in seconds, in dollars, as a fraction, or to the base-2 logarithm of a count.\n\n"
+      + table(["Row", "In JSON", "Meaning", "Weight"], rows)
+  }
+
+  // MARK: Gallery
+
+  private static let folders: KeyValuePairs<String, String> = [
+    "designs": "Designs under the same faults", "kubernetes": "Kubernetes and its users",
+    "same-outage": "Federation systems under the same outages", "measured": "Measured cases",
+    "published": "Published figures",
+  ]
+  private static let topics: [String] =
+    folders.prefix(2).map(\.value) + ["etcd", "Federations without a hub", "Hubs", "Services"]
+    + folders.dropFirst(2).map(\.value)
+
+  private static func topic(of plan: Plan, at path: String) -> String {
+    if let folder = folders.first(where: { path.hasPrefix("scenarios/\($0.key)/") }) {
+      return folder.value
+    }
+    guard let federation = plan.federation else { return "etcd" }
+    guard federation.services.isEmpty else { return "Services" }
+    return federation.strategy.hasHub ? "Hubs" : "Federations without a hub"
+  }
+
+  // MARK: Pages
+
+  /// Returns the line of `source` that declares `name`, and the comment above it.
+  private func declaration(of name: String, in source: String) throws -> (
+    comment: String, line: String
+  ) {
+    let lines = source.components(separatedBy: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
+    let index = try XCTUnwrap(
+      lines.firstIndex { line in
+        !line.hasPrefix("//") && [":", " =", "("].contains { line.contains(name + $0) }
+      }, name)
+    let comment = lines[..<index].reversed().prefix { $0.hasPrefix("/// ") }.reversed()
+    XCTAssertFalse(comment.isEmpty, "\(name) has no comment")
+    return (comment.map { $0.dropFirst(4) }.joined(separator: " "), lines[index])
+  }
+
+  private func table(_ titles: [String], _ rows: [[String]]) -> String {
+    ([titles, titles.map { _ in "---" }] + rows).map { row in
+      "| \(row.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ")) |\n"
+    }.joined()
+  }
+
+  private func check(_ path: String, title: String, _ sections: [String]) throws {
+    let text =
+      "# \(title)\n\n<!-- Generated by ManualTableTests. Do not edit. -->\n\n"
+      + sections.joined(separator: "\n")
+    if Pinned.isUpdating { try Pinned.write(text, to: path) }
+    XCTAssertTrue(try Repository.text(of: path) == text, "\(path) is out of date. Run .ci/update.")
+  }
+}
