@@ -22,7 +22,8 @@ final class ScorecardTests: XCTestCase {
       if let previous {
         let pair = [outcome, previous]
         checkHarms(of: pair, render(pair), render(pair))
-        for row in ScoreRow.allCases {
+        // Only a comparison has a cost.
+        for row in ScoreRow.allCases where row != .cost {
           XCTAssertEqual(
             ReportSummary(pair).table.cards[0][row], summary.table.cards[0][row], context)
         }
