@@ -33,6 +33,10 @@ final class PromiseStoriesTests: XCTestCase {
         finds: "S2/other",
         [.append(0, 2, 1), .append(2, 1, 2), .append(2, 2, 2), .durable(2, 2, 2)]
           + [.acknowledge(2, 2, 1, to: 0)]),
+      Row(
+        "an acknowledgment to a deposed leader that has not yet shown its new role", finds: nil,
+        [.append(0, 2, 1), .append(1, 2, 1), .durable(1, 2, 1), .append(0, 2, 2)]
+          + [.acknowledge(1, 2, 1, to: 0)]),
     ])
 
     check([

@@ -97,8 +97,11 @@ struct DurabilityChecks: Sendable {
       }
     }
     promise(node.index, ghost.tree.ancestor(of: head, at: index), &ghost)
-    guard ghost.nodes[leader.index].leads(term),
+    // A deposed leader that waits for a sync still shows its old role, although its successor has
+    // already replaced its entries.
+    guard ghost.nodes[leader.index].leads(term), ghost.nodes[leader.index].truncatedAsLeader == nil,
       let place = ghost.nodes[leader.index].entry(at: index), place != 0,
+      ghost.tree[place].term <= term,
       !ghost.holdsDurably(node.index, place)
     else { return }
     found.report(.s2, "other", at: time, [node, leader]) {
