@@ -71,6 +71,18 @@ final class RankedHarmTests: XCTestCase {
     XCTAssertTrue(calls.contains(/^\d+% of the calls in a fail for/), calls)
   }
 
+  func testACauseIsNotGivenForEveryRegionIfItHoldsInOnlyOne() throws {
+    let text = scenario(
+      30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(timers) }",
+      "services: [{ name: shop, replicas: 1, dependsOn: [db] }, { name: db, replicas: 1 }]",
+      "load: [{ from: [a, b], operation: call, service: shop, arrivals: { poisson: 10/s } }]",
+      "faults: [{ at: 5s, kind: regionLoss, region: b }]")
+    let report = try check(text, leadsWith: "Users in every region are down")
+    let own = try XCTUnwrap(report.findings[0].firstMatch(of: /; in (a|b), that is/), report.screen)
+    let other = own.1 == "a" ? "b" : "a"
+    XCTAssertTrue(report.findings[1].hasPrefix("Users in \(other) are down"), report.screen)
+  }
+
   func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {
     let report = try check(cappedAutoscaler, leadsWith: "`services.shop.maxReplicas` is 2")
     XCTAssertFalse(report.screen.contains("down for"), report.screen)

@@ -23,6 +23,8 @@ final class ReportPropertyTests: XCTestCase {
       let context =
         "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)\n\(report.screen)"
       XCTAssertLessThanOrEqual(report.screen.count { $0 == "\n" }, 40, context)
+      let outages = report.findings.compactMap { $0.prefixMatch(of: /Users .*?\)/)?.output }
+      XCTAssertEqual(Set(outages).count, outages.count, "An outage is stated twice.\(context)")
       checkNumbers(in: report, context)
       checkUnendedHarms(in: report, context)
       checkKeys(of: design, report, context)

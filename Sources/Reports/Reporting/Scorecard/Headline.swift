@@ -59,10 +59,10 @@ struct Headline {
     var findings: [Finding] = []
     var previous: Reason?
     for row in harms where chosen.contains(row) || card.isUnended(row) || row == .dataLoss {
-      let own = (clause: statement.clause(about: row), reason: causes.reason(for: row))
-      for (clause, reason) in [own] + statement.others(in: row).prefix(limit - 1) {
-        var finding = Finding(row, clause) { isDetailed in
-          (isDetailed ? reason?.detailed(after: previous) : reason?.brief).map { ", \($0)" } ?? ""
+      for claim in statement.claims(about: row).prefix(limit) {
+        let (reason, link) = (claim.reason, claim.region.map { "; in \($0), that is " } ?? ", ")
+        var finding = Finding(row, claim.clause) { isDetailed in
+          (isDetailed ? reason?.detailed(after: previous) : reason?.brief).map { link + $0 } ?? ""
         }
         finding.explained = reason == nil ? [] : [0]
         findings.append(finding)

@@ -4,6 +4,14 @@ import FedsimScorecards
 /// Words the figures of one design, each with its scope: the share of the calls or pods, and the
 /// region, cluster or service.
 struct Statement {
+  /// A clause about one figure or outage, and its cause.
+  struct Claim {
+    let clause: String
+    let reason: Reason?
+    /// The region for which the reason holds; nil if it holds for the whole clause.
+    var region: String?
+  }
+
   let causes: MeasuredCauses
   /// The prefix that all regions have in common, such as "aws:".
   let provider: String
@@ -32,31 +40,65 @@ struct Statement {
     return clause(row, figure, scope(of: row, figure))
   }
 
-  /// Returns the outages of `row` that its figure does not show, each with its reason: those of
-  /// other users or services that have another cause, and the longest.
-  func others(in row: ScoreRow) -> [(clause: String, reason: Reason?)] {
-    func reason(_ breakdown: Breakdown?) -> Reason? { breakdown.map { Reason($0, in: outcome) } }
-    var all: [(clause: String, reason: Reason?, isNeeded: Bool)] = []
+  /// Returns the claim about the figure of `row`, and then those about outages that the figure does
+  /// not show: the longest, and those of other users or services that have another cause.
+  func claims(about row: ScoreRow) -> [Claim] {
+    var first = Claim(clause: clause(about: row), reason: causes.reason(for: row))
+    var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
+      first.region = regionOfReason(for: main)
       let serious = card.callOutages.filter {
         $0 != main
           && ($0 == card.longestCallOutage || $0.downtime.isUnrecovered
             || $0.downtime.value ?? 0 >= (main.downtime.value ?? 0) / 3)
       }
-      all = serious.sorted { $0.severity > $1.severity }.map {
-        (clause(about: $0), reason(causes.callDowntime($0.downtime)), $0 == card.longestCallOutage)
+      others = serious.sorted { $0.severity > $1.severity }.map {
+        (claim(about: $0, after: first), $0 == card.longestCallOutage)
       }
     } else if row == .podsMissingFor {
-      all = Scorecard.missingPods(in: outcome).filter { $0.isUnrecovered && $0 != card[row] }.map {
-        (clause(row, $0, scope(of: row, $0)), reason(causes.missingPods($0)), false)
-      }
+      others = Scorecard.missingPods(in: outcome).filter { $0.isUnrecovered && $0 != card[row] }
+        .map { figure in
+          let clause = clause(row, figure, scope(of: row, figure))
+          return (Claim(clause: clause, reason: reason(causes.missingPods(figure))), false)
+        }
     }
-    var known = [causes.reason(for: row)?.cause]
-    let new = all.filter { _, reason, isNeeded in
-      defer { known.append(reason?.cause) }
-      return isNeeded || reason != nil && !known.contains(reason?.cause)
+    var known = [first.reason?.cause]
+    let new = others.filter { claim, isNeeded in
+      defer { known.append(claim.reason?.cause) }
+      return isNeeded || claim.reason != nil && !known.contains(claim.reason?.cause)
     }
-    return new.prefix(2).map { ($0.clause, $0.reason) }
+    return [first] + new.prefix(2).map(\.claim)
+  }
+
+  private func reason(_ breakdown: Breakdown?) -> Reason? {
+    breakdown.map { Reason($0, in: outcome) }
+  }
+
+  /// If `first` has already spoken of `outage` among those of every region, this claim is only
+  /// about its own region.
+  private func claim(about outage: CallOutage, after first: Claim) -> Claim {
+    let isCovered =
+      first.region != nil
+      && card.mainCallOutage.map { isAlike($0, outage) && load(of: $0) == load(of: outage) } == true
+    return Claim(
+      clause: clause(about: outage, isLocal: isCovered),
+      reason: reason(causes.callDowntime(outage.downtime)),
+      region: isCovered ? nil : regionOfReason(for: outage))
+  }
+
+  /// Returns the region of `outage` if its clause speaks of every region, although the users of
+  /// another region have another cause; otherwise nil.
+  private func regionOfReason(for outage: CallOutage) -> String? {
+    guard place(of: outage) == Self.everywhere else { return nil }
+    let (region, own) = (
+      outage.downtime.filter[.region], reason(causes.callDowntime(outage.downtime))?.cause
+    )
+    let differs = card.callOutages.contains {
+      $0.downtime.filter[.region] != region && isAlike($0, outage)
+        && load(of: $0) == load(of: outage)
+        && reason(causes.callDowntime($0.downtime))?.cause != own
+    }
+    return differs ? region.map(shortName) : nil
   }
 
   /// Returns the words for an outage that has not ended. Its figure may include earlier outages.
@@ -84,14 +126,17 @@ struct Statement {
 
   private func shortName(_ region: String) -> String { String(region.trimmingPrefix(provider)) }
 
-  private func clause(about outage: CallOutage) -> String {
+  /// With `isLocal`, the clause speaks only of the outage's own region.
+  private func clause(about outage: CallOutage, isLocal: Bool = false) -> String {
     var scope = Phrasing.Scope()
+    let region = isLocal ? outage.downtime.filter[.region].map { " in \(shortName($0))" } : nil
+    let place = region ?? place(of: outage)
     // The table has the highest share, and outages that are alike share their sentence.
     let share = card.callOutages.filter { isAlike($0, outage) }.compactMap(\.share).max()
-    let isEverywhere = place(of: outage) == Self.everywhere
+    let isEverywhere = place == Self.everywhere
     scope.share = (isEverywhere ? share : outage.share).map(PlainNumber.share)
     scope.isMajority = (isEverywhere ? share : outage.share) ?? 0 > 500_000
-    scope.place = load(of: outage) + place(of: outage)
+    scope.place = load(of: outage) + place
     return clause(.callDowntime, outage.downtime, scope)
   }
 
