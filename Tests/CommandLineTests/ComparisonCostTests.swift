@@ -30,7 +30,7 @@ final class ComparisonCostTests: XCTestCase {
     let small = try outcome("controlPlane: aws:us-east-1, nodes: 3")
     var older = small
     older.machines = nil
-    XCTAssertTrue(ReportSummary([small, small]).assumptions.joined().contains("$138.24"))
+    XCTAssertTrue(ReportSummary([small, small]).assumptions.joined().contains("$138.24 a month"))
     let mixed = ReportSummary([small, older])
     XCTAssertEqual(mixed.table.cards.map { $0[.cost]?.value }, [nil, nil])
     XCTAssertTrue(mixed.assumptions.joined().contains("Machines are not priced"))

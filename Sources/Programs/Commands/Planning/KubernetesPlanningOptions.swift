@@ -133,9 +133,7 @@ struct KubernetesPlanningOptions: Sendable {
       (.cost, try parsed.last(PlanningOptions.budget)),
     ]
     limits = values.compactMap { row, value in value.map { DesignLimit(row, $0) } }
-    prices = try Self.prices(
-      in: parsed
-    )
+    prices = try Self.prices(in: parsed)
     let etcdOnly =
       (ownOption == nil ? [PlanningOptions.rpo.spec] : []) + [
         PlanningOptions.reads.spec, PlanningOptions.maxWriteP99.spec,

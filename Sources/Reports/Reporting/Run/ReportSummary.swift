@@ -93,8 +93,8 @@ struct ReportSummary {
   private var costNotes: [String] {
     guard table.isCostOfTraffic else {
       return [
-        "The cost is that of the declared nodes, at $\(nodePrice.decimalMillionths) a month "
-          + "(--price-per-node), of the control planes and of their traffic."
+        "The cost covers the declared nodes, the control planes and their traffic. A machine "
+          + "costs $\(decimal(nodePrice, per: 1_000_000)) a month (--price-per-node)."
       ]
     }
     guard outcomes.count > 1, outcomes.contains(where: { $0.hasData(.nodesTotal) }) else {
