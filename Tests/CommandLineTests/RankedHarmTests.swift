@@ -80,7 +80,7 @@ final class RankedHarmTests: XCTestCase {
     let report = try check(text, leadsWith: "Users in every region are down")
     let own = try XCTUnwrap(report.findings[0].firstMatch(of: /; in (a|b), that is/), report.screen)
     let other = own.1 == "a" ? "b" : "a"
-    XCTAssertTrue(report.findings[1].hasPrefix("Users in \(other) are down"), report.screen)
+    XCTAssertTrue(report.findings[1].hasPrefix("In \(other), it is "), report.screen)
   }
 
   func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {

@@ -60,7 +60,7 @@ struct Headline {
     var previous: Reason?
     for row in harms where chosen.contains(row) || card.isUnended(row) || row == .dataLoss {
       for claim in statement.claims(about: row).prefix(limit) {
-        let (reason, link) = (claim.reason, claim.region.map { "; in \($0), that is " } ?? ", ")
+        let (reason, link) = (claim.reason, claim.link)
         var finding = Finding(row, claim.clause) { isDetailed in
           (isDetailed ? reason?.detailed(after: previous) : reason?.brief).map { link + $0 } ?? ""
         }

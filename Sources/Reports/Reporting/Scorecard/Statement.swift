@@ -8,8 +8,8 @@ struct Statement {
   struct Claim {
     let clause: String
     let reason: Reason?
-    /// The region for which the reason holds; nil if it holds for the whole clause.
-    var region: String?
+    /// The words between the two, which can limit the reason to one region.
+    var link: String = ", "
   }
 
   let causes: MeasuredCauses
@@ -46,14 +46,17 @@ struct Statement {
     var first = Claim(clause: clause(about: row), reason: causes.reason(for: row))
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
-      first.region = regionOfReason(for: main)
+      first.link = link(to: main)
       let serious = card.callOutages.filter {
         $0 != main
           && ($0 == card.longestCallOutage || $0.downtime.isUnrecovered
             || $0.downtime.value ?? 0 >= (main.downtime.value ?? 0) / 3)
       }
-      others = serious.sorted { $0.severity > $1.severity }.map {
-        (claim(about: $0, after: first), $0 == card.longestCallOutage)
+      let (covered, separate) = (
+        serious.filter { isCovered($0, by: main) }, serious.filter { !isCovered($0, by: main) }
+      )
+      others = (covered + separate.sorted { $0.severity > $1.severity }).map {
+        (claim(about: $0, after: main), $0 == card.longestCallOutage)
       }
     } else if row == .podsMissingFor {
       others = Scorecard.missingPods(in: outcome).filter { $0.isUnrecovered && $0 != card[row] }
@@ -74,31 +77,37 @@ struct Statement {
     breakdown.map { Reason($0, in: outcome) }
   }
 
-  /// If `first` has already spoken of `outage` among those of every region, this claim is only
-  /// about its own region.
-  private func claim(about outage: CallOutage, after first: Claim) -> Claim {
-    let isCovered =
-      first.region != nil
-      && card.mainCallOutage.map { isAlike($0, outage) && load(of: $0) == load(of: outage) } == true
-    return Claim(
-      clause: clause(about: outage, isLocal: isCovered),
-      reason: reason(causes.callDowntime(outage.downtime)),
-      region: isCovered ? nil : regionOfReason(for: outage))
+  private func reason(for outage: CallOutage) -> Reason? {
+    reason(causes.callDowntime(outage.downtime))
   }
 
-  /// Returns the region of `outage` if its clause speaks of every region, although the users of
-  /// another region have another cause; otherwise nil.
-  private func regionOfReason(for outage: CallOutage) -> String? {
-    guard place(of: outage) == Self.everywhere else { return nil }
-    let (region, own) = (
-      outage.downtime.filter[.region], reason(causes.callDowntime(outage.downtime))?.cause
-    )
-    let differs = card.callOutages.contains {
-      $0.downtime.filter[.region] != region && isAlike($0, outage)
-        && load(of: $0) == load(of: outage)
-        && reason(causes.callDowntime($0.downtime))?.cause != own
+  /// Returns whether the clause about `other` speaks of every region, and so of `outage` too.
+  private func isCovered(_ outage: CallOutage, by other: CallOutage) -> Bool {
+    place(of: other) == Self.everywhere && isAlike(outage, other)
+      && load(of: outage) == load(of: other) && region(of: outage) != region(of: other)
+  }
+
+  /// An outage that the clause about `main` covers gets only its cause, unless it is the longest.
+  private func claim(about outage: CallOutage, after main: CallOutage) -> Claim {
+    let reason = reason(for: outage)
+    guard isCovered(outage, by: main) else {
+      return Claim(clause: clause(about: outage), reason: reason, link: link(to: outage))
     }
-    return differs ? region.map(shortName) : nil
+    return outage == card.longestCallOutage
+      ? Claim(clause: clause(about: outage, isLocal: true), reason: reason)
+      : Claim(clause: "in \(region(of: outage)), it is", reason: reason, link: " ")
+  }
+
+  /// Returns the words before the reason for `outage`. They name its region if the clause also
+  /// covers an outage with another cause.
+  private func link(to outage: CallOutage) -> String {
+    let own = reason(for: outage)?.cause
+    return card.callOutages.contains { isCovered($0, by: outage) && reason(for: $0)?.cause != own }
+      ? "; in \(region(of: outage)), that is " : ", "
+  }
+
+  private func region(of outage: CallOutage) -> String {
+    shortName(outage.downtime.filter[.region] ?? "")
   }
 
   /// Returns the words for an outage that has not ended. Its figure may include earlier outages.
@@ -129,8 +138,7 @@ struct Statement {
   /// With `isLocal`, the clause speaks only of the outage's own region.
   private func clause(about outage: CallOutage, isLocal: Bool = false) -> String {
     var scope = Phrasing.Scope()
-    let region = isLocal ? outage.downtime.filter[.region].map { " in \(shortName($0))" } : nil
-    let place = region ?? place(of: outage)
+    let place = isLocal ? " in \(region(of: outage))" : place(of: outage)
     // The table has the highest share, and outages that are alike share their sentence.
     let share = card.callOutages.filter { isAlike($0, outage) }.compactMap(\.share).max()
     let isEverywhere = place == Self.everywhere
