@@ -106,8 +106,11 @@ extension DesignReport {
     }
     guard let last = all.last else { return [] }
     let rest = last.text == "nothing" ? "any" : "every"
+    // The report may not list these designs, so their letters alone would say nothing.
     let groups =
-      all.dropLast().map { "\($0) in \($1.listed)" }
+      all.dropLast().map { text, _ in
+        "\(text) in \(zip(designs, texts).filter { $1 == text }.map { label(of: $0.0) }.listed)"
+      }
       + ["\(last.text) in \(rest)\(all.count > 1 ? " other" : "") design with a second region"]
     let givesUp = designs[0].trials[0].trial.plan.services.contains {
       $0.isSynchronous && $0.replication == .lock
