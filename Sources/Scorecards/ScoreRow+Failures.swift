@@ -43,12 +43,12 @@ extension ScoreRow {
     "leasesLost", .count, "leases lost", "number of lost leases", harm: .aboveZero
   ) { "\($0.counted("lease expires", "leases expire")) while in use" }
   package static let requestsFailed: ScoreRow = ScoreRow(
-    "requestsFailed", .partsPerMillion, "requests failed, share of run",
+    "requestsFailed", .partsPerMillion, "API requests failed, whole run",
     "share of failed API requests", harm: .aboveZero, main: .apiDowntime,
     replacement: .requestsFailedInFault, traits: [.alwaysShown]
   ) { "over the whole run, \($0.value) of the API requests\($0.origin) fail" }
   package static let requestsFailedInFault: ScoreRow = ScoreRow(
-    "requestsFailedInFault", .partsPerMillion, "requests failed in the fault",
+    "requestsFailedInFault", .partsPerMillion, "API requests failed in fault",
     "share of failed API requests during the fault", harm: .aboveZero, main: .apiDowntime
   ) { "\($0.periods.during), \($0.value) of the API requests\($0.origin) fail" }
   package static let apiDowntime: ScoreRow = ScoreRow(
