@@ -26,6 +26,21 @@ final class ComparisonCostTests: XCTestCase {
       ScorecardTable(outcomes, prices: prices).cards.map { $0[.cost]?.value }, [700, 407, 400])
   }
 
+  func testTheVerdictCallsTheCheaperDesignCheaperAndGivesThePricesThatCount() throws {
+    let outcomes = try ["managed:", ""].map {
+      try outcome("controlPlane: \($0)aws:us-east-1, nodes: 60")
+    }
+    var prices = InfrastructurePrices()
+    prices.node = 1_200_500_000
+    let summary = ReportSummary(outcomes, prices: prices)
+    let cost = try XCTUnwrap(summary.verdict().findings.first { $0.row == .cost }).brief
+    XCTAssertTrue(cost.contains(/^A .*is cheaper than B/), cost)
+    let notes = summary.assumptions.joined()
+    for words in ["$1,200.50 a month", "control plane $72 ("] {
+      XCTAssertTrue(notes.contains(words), notes)
+    }
+  }
+
   func testMachinesArePricedOnlyIfAllScenariosHaveThem() throws {
     let small = try outcome("controlPlane: aws:us-east-1, nodes: 3")
     var older = small

@@ -224,7 +224,7 @@ extension DesignReport {
   /// The assumptions behind the numbers, with the option that changes each.
   var assumptions: [String] {
     let (prices, base) = (request.prices, request.base)
-    func dollars(_ amount: Int64) -> String { "$" + decimal(amount, per: 1_000_000) }
+    let dollars = PlainNumber.price
     let operators =
       request.isManaged
       ? "managed, unless they are stretched or at your own sites"

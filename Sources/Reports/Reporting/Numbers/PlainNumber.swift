@@ -37,6 +37,12 @@ package enum PlainNumber {
       : "$\(cents / 100).\(String(cents % 100 + 100).dropFirst())"
   }
 
+  /// Formats a price in millionths of a dollar exactly: "$72", "$0.025", "$1,200.50".
+  static func price(_ millionths: Int64) -> String {
+    let fraction = decimal(millionths % 1_000_000, per: 1_000_000).dropFirst()
+    return "$\((millionths / 1_000_000).grouped)\(fraction)\(fraction.count == 2 ? "0" : "")"
+  }
+
   /// "74 to 231 ms".
   package static func range(_ low: Int64, _ high: Int64) -> String {
     let scale = commonScale(for: [low, high])

@@ -10,7 +10,7 @@ struct ReportSummary {
   /// The notice that the command was interrupted; nil if it was not.
   let interruption: String?
   private let outcomes: [Outcome]
-  private let nodePrice: Int64
+  private let prices: InfrastructurePrices
   /// The sentence about violated invariants, which comes first; empty if there are none.
   private let violations: [String]
 
@@ -21,7 +21,7 @@ struct ReportSummary {
   ) {
     outcomes = all.map(\.completeOrAll)
     table = ScorecardTable(outcomes, price: price, prices: prices)
-    nodePrice = prices.node
+    self.prices = prices
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
     interruption = ReportCaveats.interruptionNotice(of: all)
     violations = judgements.flatMap(\.violations).prefix(1).map {
@@ -92,9 +92,13 @@ struct ReportSummary {
   /// What the cost of a comparison includes, or why one with Kubernetes has none for machines.
   private var costNotes: [String] {
     guard table.isCostOfTraffic else {
+      let managed =
+        outcomes.contains { $0.machines?.managedControlPlanes != 0 }
+        ? ", and a managed control plane \(PlainNumber.price(prices.managedControlPlane)) "
+          + "(--price-per-cluster)" : ""
       return [
         "The cost covers the declared nodes, the control planes and their traffic. A machine "
-          + "costs $\(decimal(nodePrice, per: 1_000_000)) a month (--price-per-node)."
+          + "costs \(PlainNumber.price(prices.node)) a month (--price-per-node)\(managed)."
       ]
     }
     guard outcomes.count > 1, outcomes.contains(where: { $0.hasData(.nodesTotal) }) else {

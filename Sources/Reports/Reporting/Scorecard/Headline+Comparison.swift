@@ -102,9 +102,10 @@ extension Headline {
     }
     let name = isNamed && best.count == 1 ? " (\(outcomes[best[0]].name))" : ""
     let thousandths = Int64(min(1e15, Double(high) / Double(max(1, low)) * 1_000))
-    let ratio =
-      low > 0 && high < .max ? "\(PlainNumber.number(thousandths, per: 1_000)) times " : ""
-    return "\(best.map(letter).listed)\(name) \(best.count > 1 ? "are" : "is") \(ratio)better than "
+    let factor = PlainNumber.number(thousandths, per: 1_000)
+    let ratio = low > 0 && high < .max && factor != "1" ? "\(factor) times " : ""
+    let lead = row == .cost ? "cheaper" : "\(ratio)better"
+    return "\(best.map(letter).listed)\(name) \(best.count > 1 ? "are" : "is") \(lead) than "
       + "\(worst.map(letter).listed): "
   }
 
