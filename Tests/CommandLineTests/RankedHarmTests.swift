@@ -83,6 +83,25 @@ final class RankedHarmTests: XCTestCase {
     XCTAssertTrue(report.findings[1].hasPrefix("In \(other), it is "), report.screen)
   }
 
+  func testEveryRegionIsSaidOnlyOfAServiceThatIsDownInEachAndOnlyOnce() throws {
+    let pinned = "endpoints: { a: 0, b: 1 }"
+    let calls = "operation: call, arrivals: { poisson: 10/s }"
+    for (shop, blog, isEverywhere) in [("a", "b", false), ("[a, b]", "[a, b]", true)] {
+      let text = scenario(
+        30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(timers) }",
+        "services: [{ name: shop, \(pinned) }, { name: blog, \(pinned), volumes: true }]",
+        "load: [{ from: \(shop), service: shop, \(calls) },",
+        "  { from: \(blog), service: blog, \(calls) }]",
+        "faults: [{ at: 5s, kind: regionLoss, region: b }]")
+      let report = try check(text, leadsWith: "Users of ")
+      let subjects = report.findings.compactMap {
+        $0.prefixMatch(of: /Users of \w+ in every region/)?.output
+      }
+      XCTAssertEqual(!subjects.isEmpty, isEverywhere, report.screen)
+      XCTAssertEqual(Set(subjects).count, subjects.count, report.screen)
+    }
+  }
+
   func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {
     let report = try check(cappedAutoscaler, leadsWith: "`services.shop.maxReplicas` is 2")
     XCTAssertFalse(report.screen.contains("down for"), report.screen)

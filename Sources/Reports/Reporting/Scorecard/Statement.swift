@@ -55,8 +55,12 @@ struct Statement {
       let (covered, separate) = (
         serious.filter { isCovered($0, by: main) }, serious.filter { !isCovered($0, by: main) }
       )
-      others = (covered + separate.sorted { $0.severity > $1.severity }).map {
-        (claim(about: $0, after: main), $0 == card.longestCallOutage)
+      let ordered = covered + separate.sorted { $0.severity > $1.severity }
+      others = ordered.enumerated().map { index, outage in
+        (
+          claim(about: outage, after: main, and: ordered[..<index]),
+          outage == card.longestCallOutage
+        )
       }
     } else if row == .podsMissingFor {
       others = Scorecard.missingPods(in: outcome).filter { $0.isUnrecovered && $0 != card[row] }
@@ -88,14 +92,18 @@ struct Statement {
   }
 
   /// An outage that the clause about `main` covers gets only its cause, unless it is the longest.
-  private func claim(about outage: CallOutage, after main: CallOutage) -> Claim {
+  /// Any other outage that is already covered is stated for its own region alone.
+  private func claim(
+    about outage: CallOutage, after main: CallOutage, and earlier: ArraySlice<CallOutage>
+  ) -> Claim {
     let reason = reason(for: outage)
-    guard isCovered(outage, by: main) else {
-      return Claim(clause: clause(about: outage), reason: reason, link: link(to: outage))
+    if isCovered(outage, by: main), outage != card.longestCallOutage {
+      return Claim(clause: "in \(region(of: outage)), it is", reason: reason, link: " ")
     }
-    return outage == card.longestCallOutage
-      ? Claim(clause: clause(about: outage, isLocal: true), reason: reason)
-      : Claim(clause: "in \(region(of: outage)), it is", reason: reason, link: " ")
+    let isLocal = ([main] + earlier).contains { isCovered(outage, by: $0) }
+    return Claim(
+      clause: clause(about: outage, isLocal: isLocal), reason: reason,
+      link: isLocal ? ", " : link(to: outage))
   }
 
   /// Returns the words before the reason for `outage`. They name its region if the clause also
@@ -175,8 +183,8 @@ struct Statement {
     guard all.count > 1, let region = outage.downtime.filter[.region].map(shortName) else {
       return ""
     }
-    let alike = card.callOutages.filter { isAlike($0, outage) }.map { $0.downtime.filter[.region] }
-    if alike.distinct.count == all.count { return Self.everywhere }
+    let alike = card.callOutages.filter { isAlike($0, outage) && load(of: $0) == load(of: outage) }
+    if alike.map(self.region).distinct.count == all.count { return Self.everywhere }
     guard let count = card[.regionsDown]?.value, count > 1, outage == card.longestCallOutage,
       outage == card.mainCallOutage
     else { return " in \(region)" }
