@@ -14,7 +14,7 @@ final class EarlierReleaseTests: XCTestCase {
 
   private func releases() throws -> [URL] {
     let names = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 5)
+    XCTAssertGreaterThanOrEqual(names.count, 6)
     return names.map { Self.folder.appending(path: $0) }
   }
 
@@ -44,6 +44,10 @@ final class EarlierReleaseTests: XCTestCase {
     for release in ["c937fb30", "85dd3684"] {
       try run(SharedFolder.item(at: "released/\(release)")) { _ in }
     }
+  }
+
+  func testTheExternalCommandLinesOfTheLatestReleaseKeepTheirExitCodes() throws {
+    try run(SharedFolder.item(at: "released/3ff44d20")) { _ in }
   }
 
   /// Checks that each file in `out` has the keys or columns of its namesake in `saved`.
