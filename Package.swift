@@ -264,6 +264,14 @@ let package = Package(
     library(
       "Runner", on: "Programs", .unoptimized,
       needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
+    // Following one request or election of a run, and turning its events into a diagram.
+    library(
+      "Tracing", on: "Programs", .unoptimized,
+      needs: [
+        "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "Federation", "ControlPlane",
+        "Results",
+        "Plans", "ScenarioFormat", "SimEngine", "Experiments", "Reporting",
+      ]),
     // The everyday commands: argument parsing and output.
     library(
       "Commands", on: "Programs", .unoptimized,
@@ -271,6 +279,7 @@ let package = Package(
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
         "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
+        "Tracing",
       ]),
     // The main executable.
     program("fedsim", needs: ["Commands"]),

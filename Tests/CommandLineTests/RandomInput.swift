@@ -28,6 +28,7 @@ struct RandomInput {
     "sweep builtin:three-zones --vary groups.0.heartbeat=50ms..500ms --find client.outage<2s",
     "validate builtin:own-network x.json --print-resolved --diagnostics json --strict",
     "trace builtin:region-outage --to mermaid --until 200ms --group etcd",
+    "trace builtin:three-zones --follow election --at 0s --from us-east-1 --group etcd",
     "trace builtin:three-zones --to datadriven --until 200ms --seed 3",
     "new three-regions -o new.json --force", "list regions aws --format csv", "list metrics",
     "schema result", "help run", "help --man", "version", "completions bash -- run --set groups.",

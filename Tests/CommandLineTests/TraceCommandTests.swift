@@ -216,11 +216,12 @@ final class TraceCommandTests: XCTestCase {
       try write(scenario(members: #"{ "a": 3 }"#, duration: "1s"), to: path)
       let to = ["--to", "datadriven"]
       let table: [(words: [String], code: ExitCode, says: String, line: UInt)] = [
-        ([path], .usage, "--to <format>", #line),
+        ([path, "--until", "1s"], .usage, "'--until' needs '--to'", #line),
+        ([path, "--follow", "read"] + to, .usage, "cannot be used with '--to'", #line),
         ([path, "--to", "datadrive"], .usage, "datadriven", #line),
         ([path, "--until", "3"] + to, .usage, "with a unit", #line),
         ([path, "--until", "0s"] + to, .usage, "with a unit", #line),
-        ([path, "--format", "json"] + to, .usage, "text", #line),
+        ([path, "--format", "json"] + to, .usage, "'--format' cannot", #line),
         ([path, "-o", path] + to, .usage, "overwrite an input", #line),
         ([path, "--group", "etdc"] + to, .badInput, "Did you mean 'etcd'?", #line),
         ([path, "--set", "duration=5"] + to, .badInput, "unit", #line),

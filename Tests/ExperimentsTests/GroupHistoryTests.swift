@@ -43,7 +43,7 @@ final class GroupHistoryTests: XCTestCase {
     var steps = 0
     while plain.handleNextEvent(until: .zero + plan.duration) {
       XCTAssertTrue(watched.handleNextEvent(until: .zero + plan.duration))
-      steps += watched.observers.follower?.takeSteps().count ?? 0
+      steps += watched.takeTracedEvents().count
       guard plain.system.engine.digest == watched.system.engine.digest else {
         return XCTFail("at \(plain.system.engine.now)")
       }

@@ -48,6 +48,7 @@ final class PageTests: XCTestCase {
     "Sources/Documentation/starting.md": 1_150,
     "Sources/Documentation/planning.md": 1_400,
     "Sources/Documentation/reports.md": 1_350,
+    "Sources/Documentation/tracing.md": 700,
     "Sources/Documentation/glossary.md": 450,
     "Sources/Documentation/kubernetes.md": 1_350,
     "Sources/Documentation/users.md": 1_400,

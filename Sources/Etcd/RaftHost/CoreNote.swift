@@ -7,12 +7,15 @@ public struct CoreNote: Sendable {
   public var state: CoreState
   /// The rest of it; nil for notes that go without (`MemberOptions.keepsNotes`).
   public var status: Status? { whole?.status }
+  /// The core's `RawNode.readContext`; nil whenever `status` is.
+  public var readContext: MessageContext? { whole?.readContext }
   fileprivate var whole: Whole?
 
   /// Apart, as most notes have none and are copied often.
   fileprivate final class Whole: Sendable {
     let status: Status
-    init(_ status: Status) { self.status = status }
+    let readContext: MessageContext
+    init(_ node: RawNode) { (status, readContext) = (node.status, node.readContext) }
   }
 }
 
@@ -69,7 +72,7 @@ extension Member {
   @inline(never) mutating func note(_ step: consuming CoreStep) {
     notes.append(
       CoreNote(
-        step: step, state: CoreState(node), whole: notesHaveStatus ? .init(node.status) : nil))
+        step: step, state: CoreState(node), whole: notesHaveStatus ? .init(node) : nil))
   }
 
   // Out of line, so that the hot path has nothing of it but the test.

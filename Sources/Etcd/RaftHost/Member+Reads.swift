@@ -16,6 +16,11 @@ extension Member {
     askReadIndex(at: now, books: &books)
   }
 
+  /// Returns whether `request` arrived during a ReadIndex round, and waits for the next one.
+  public func isWaitingForReadRound(_ request: MemberRequestID) -> Bool {
+    reads.next.contains(request)
+  }
+
   private var isSingleVoterBeforeItsFirstCommit: Bool {
     node.isLeader && node.term(at: node.commit) != node.term
       && node.configuration.confState.voters == [id]

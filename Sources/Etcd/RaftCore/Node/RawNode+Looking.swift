@@ -110,6 +110,9 @@ extension RawNode {
   /// First index of the log that is not known to be durable, or where the next entry will be.
   public var firstUnstable: LogIndex { unsafe box.core.raft.log.unstable.offset }
 
+  /// The context that a leader's heartbeats carry for the newest read that waits for a quorum.
+  public var readContext: MessageContext { unsafe box.core.raft.readContext }
+
   /// A look at everything. Allocates.
   public var status: Status {
     Status(

@@ -84,10 +84,13 @@ extension Raft {
 
   /// Sends heartbeats to everybody, paused or not, by ascending id. They never carry a commit index
   /// that the receiver may lack entries for.
-  mutating func broadcastHeartbeat() {
-    broadcastHeartbeat(
-      options.readConfirmation == .context
-        ? contextReads.heartbeatContext : reads.heartbeatContext)
+  mutating func broadcastHeartbeat() { broadcastHeartbeat(readContext) }
+
+  /// The context that identifies the newest read that waits for a quorum; `.none` without one.
+  var readContext: MessageContext {
+    @inline(__always) get {
+      options.readConfirmation == .context ? contextReads.heartbeatContext : reads.heartbeatContext
+    }
   }
 
   mutating func broadcastHeartbeat(_ context: MessageContext) {

@@ -1,21 +1,38 @@
+import FedsimPlans
+import FedsimReporting
 import FedsimResults
+import FedsimRunner
+import FedsimSimKernel
+import FedsimText
+import FedsimTracing
 
-/// `fedsim trace`: exports the Raft messages of a simulation. This type has the help and the
-/// options, which must work without `fedsim-evidence`; that program does the export.
+/// `fedsim trace`: draws one request or election of a simulation. With `--to`, `fedsim-evidence`
+/// exports all Raft messages instead.
 package struct TraceCommand: Subcommand {
   package enum Form: String, CaseIterable, Sendable { case datadriven, mermaid }
 
-  static let to = ValueOption<Form>(
-    oneOf: "--to <format>",
-    "Export format: datadriven (a test script in the format of etcd-io/raft, which 'fedsim "
-      + "conformance' runs) or mermaid (a sequence diagram of the Raft messages)."
-  )
+  static let follow = ValueOption<TraceSubject>(
+    oneOf: "--follow <subject>",
+    "What to draw: a write or a read of median latency from the slowest region, or the election "
+      + "after the first loss of a leader. (default: write)")
+  static let at = PlanningOptions.durationOption(
+    "--at <time>",
+    "Draw the next request from this time of the run on, or the election at or after it.",
+    .zero...(.seconds(366 * 86_400)))
+  static let from = ValueOption<String>(
+    "--from <region>",
+    "Draw a request from this region, or the election after the loss of a leader there.")
   static let group = ValueOption<String>(
     "--group <name>",
-    "Name of the etcd cluster to trace. Required if the scenario has more than one.")
+    "Name of the etcd cluster to trace. --to requires it if the scenario has more than one.")
+  static let to = ValueOption<Form>(
+    oneOf: "--to <format>",
+    "Export all Raft messages instead: datadriven (a test script in the format of etcd-io/raft, "
+      + "which 'fedsim conformance' runs) or mermaid (a sequence diagram)."
+  )
   static let until = ValueOption<Int64>(
     "--until <time>",
-    "Simulated time at which the trace ends, such as 3.2s. (default: the end of the scenario)"
+    "With --to: the time at which the export ends, such as 3.2s. (default: the end of the scenario)"
   ) { text throws(BadValue) in
     guard let duration = DurationText.read(text), duration > 0 else {
       throw BadValue("It must be a duration with a unit, such as 3.2s or 150ms.")
@@ -25,15 +42,22 @@ package struct TraceCommand: Subcommand {
 
   package static let spec = CommandSpec(
     name: "trace", purpose: .insight,
-    summary: "Export Raft messages as a test script or a diagram.",
+    summary: "Draw a write, a read or an election, message by message.",
     overview:
-      "Simulate a scenario and export the Raft messages of one etcd cluster as a test script or a "
-      + "sequence diagram.",
-    usage: "[<options>] --to <format> <scenario>",
+      "Simulate a scenario, and draw the Raft messages of one write, read or election, with a lane "
+      + "for each member that takes part. Under Kubernetes, the client is an API server.",
+    usage: "[<options>] <scenario>",
     arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
-    count: 1...1,
-    options: [to.spec, group.spec, until.spec, RunCommand.seed.spec, SharedOptions.set.spec],
+    count: 0...1,
+    options: [follow.spec, at.spec, from.spec, group.spec] + WhatIfOptions.specs + [
+      RunCommand.seed.spec, SharedOptions.set.spec, SimulationOptions.html.spec, to.spec,
+      until.spec,
+    ],
     examples: [
+      "fedsim trace builtin:three-regions",
+      "fedsim trace builtin:three-regions --follow read --html read.html",
+      "fedsim trace builtin:region-outage --follow election",
+      "fedsim trace --members us-east-1=2,eu-west-1 --lose us-east-1 --at 70s",
       "fedsim trace builtin:three-regions --to datadriven --until 400ms -o raft.txt",
       "fedsim conformance raft.txt",
       "fedsim trace builtin:three-regions --to mermaid --until 400ms -o raft.mmd",
@@ -43,32 +67,124 @@ package struct TraceCommand: Subcommand {
       + "expressed in that format, no script is written, and the error gives the event and its "
       + "time."
   )
-  package static let formats: [GlobalOptions.Format] = [.text]
+  package static let formats: [GlobalOptions.Format] = [.text, .json, .markdown]
 
-  package let form: Form
+  /// The format of an export; nil for a drawing.
+  package let form: Form?
   package let source: ScenarioSource
-  package let groupName: String?
   /// Nanoseconds of simulated time; nil for the whole scenario.
   package let until: Int64?
   package let seed: UInt64?
   package let overrides: [String]
+  private let subject: TraceSubject
+  private let time: SimDuration?
+  private let regionName: String?
+  private let groupName: String?
+  private let pagePath: String?
   private let outputs: OutputPlan
 
   package init(_ parsed: ParsedArguments) throws(UsageError) {
-    source = ScenarioSource(parsed.positional[0])
-    guard let form = try parsed.last(Self.to) else {
-      throw parsed.error("Missing expected option '\(Self.to.spec.nameWithValue)'.")
+    let whatIf = try WhatIfOptions(parsed)
+    source = whatIf.source ?? ScenarioSource(parsed.positional[0])
+    overrides = try whatIf.overrides + parsed.all(SharedOptions.set)
+    (form, until) = (try parsed.last(Self.to), try parsed.last(Self.until))
+    let subject = try parsed.last(Self.follow)
+    self.subject = subject ?? .write
+    (time, regionName) = (try parsed.last(Self.at), try parsed.last(Self.from))
+    (groupName, seed) = (try parsed.last(Self.group), try parsed.last(RunCommand.seed))
+    pagePath = try parsed.last(SimulationOptions.html)
+    let drawingOptions = [
+      ("--follow", subject != nil), ("--at", time != nil), ("--from", regionName != nil),
+      ("--html", pagePath != nil), ("--format", try GlobalOptions(parsed).format != .text),
+    ]
+    if form != nil, let (name, _) = drawingOptions.first(where: \.1) {
+      throw parsed.error("'\(name)' cannot be used with '--to', which exports all messages.")
     }
-    self.form = form
-    groupName = try parsed.last(Self.group)
-    until = try parsed.last(Self.until)
-    seed = try parsed.last(RunCommand.seed)
-    overrides = try parsed.all(SharedOptions.set)
-    outputs = try OutputPlan(parsed, inputs: source.files)
+    if form == nil, until != nil {
+      throw parsed.error("'--until' needs '--to'. To choose what is drawn, use '--at'.")
+    }
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
   }
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    return context.handOver()
+    guard form == nil else { return context.handOver() }
+    let plan = try source.plan(overrides: overrides, in: context)
+    var query = TraceQuery(subject: subject)
+    (query.group, query.region) = (try groupIndex(in: plan), try regionIndex(in: plan))
+    query.time = time.map { .zero + $0 }
+    if let time, time >= plan.duration {
+      throw CommandFailure(
+        .badInput,
+        "--at \(time.compactText) is too late: the run ends at \(plan.duration.compactText).")
+    }
+    let seed = seed ?? plan.seed
+    let report: TraceReport
+    do throws(TraceError) {
+      report = try Tracer.trace(query, in: plan, seed: seed, context)
+    } catch {
+      switch error {
+      case .interrupted: throw CommandFailure(.interrupted)
+      case .failed(let error):
+        throw SimulatorBug(scenario: plan.name, seed: seed, reason: "\(error)").failure
+      case .notFound(let subjects): throw CommandFailure(.badInput, absence(given: subjects))
+      }
+    }
+    try report.writePage(to: pagePath, context.reportOptions(isFile: true))
+    try context.publish { format, isFile in
+      let options = context.reportOptions(isFile: isFile)
+      return format == .json
+        ? report.json : report.rendered(as: format == .text ? .terminal : .markdown, options)
+    }
+    return .done
+  }
+
+  /// Returns the error for a run that lacks the wanted instance, but has some of `subjects`.
+  private func absence(given subjects: [TraceSubject]) -> String {
+    let conditions = [
+      regionName.map {
+        subject == .election ? " after the loss of a leader in \($0)" : " from \($0)"
+      },
+      groupName.map { " in the cluster \($0)" }, time.map { " from \($0.compactText) on" },
+    ].compactMap(\.self).joined()
+    let isUndisturbed = subject == .election && conditions.isEmpty
+    let others =
+      subjects.isEmpty
+      ? "No client sends it a write or a read, and it keeps its first leader."
+      : "--follow can show: \(subjects.map(\.rawValue).joined(separator: ", "))."
+    return "'\(source.argument)' has no \(subject.rawValue)\(conditions)"
+      + (isUndisturbed ? " after the one at its start. " : ". ") + others
+      + (isUndisturbed || subjects.isEmpty
+        ? " '--follow election --at 0s' shows the first election, and --lose can cause another."
+        : "")
+  }
+
+  /// Returns the index of the etcd cluster that `--group` names; nil without that option.
+  package func groupIndex(in plan: Plan) throws(CommandFailure) -> Int? {
+    guard let groupName else { return nil }
+    let names = plan.groups.map(\.name)
+    if let index = names.firstIndex(of: groupName) { return index }
+    throw unknown("etcd cluster", groupName, among: names, "clusters")
+  }
+
+  /// Returns the index of the region that `--from` names, with or without its provider.
+  private func regionIndex(in plan: Plan) throws(CommandFailure) -> Int? {
+    guard let regionName else { return nil }
+    let names = plan.regions.map(\.name)
+    let matches = names.indices.filter { names[$0].hasSuffix(":" + regionName) }
+    if let index = names.firstIndex(of: regionName) ?? (matches.count == 1 ? matches[0] : nil) {
+      return index
+    }
+    throw unknown("region", regionName, among: names.indices.map(plan.shortName), "regions")
+  }
+
+  private func unknown(_ noun: String, _ name: String, among names: [String], _ plural: String)
+    -> CommandFailure
+  {
+    let guess = nearestName(to: name, among: names).map { "Did you mean '\($0)'? " } ?? ""
+    return CommandFailure(
+      .badInput,
+      "'\(source.argument)' has no \(noun) named '\(name)'. \(guess)"
+        + "Its \(plural) are: \(names.abbreviated(to: 30)).")
   }
 }

@@ -3,7 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
 
-/// The part of `fedsim trace` that simulates the scenario and writes the script or diagram.
+/// The part of `fedsim trace --to` that simulates the scenario and writes the script or diagram.
 struct TraceExportCommand: Subcommand {
   static let spec = TraceCommand.spec
   static let formats = TraceCommand.formats
@@ -25,9 +25,9 @@ struct TraceExportCommand: Subcommand {
     context.explain("simulating \(plan.name), seed \(export.seed)")
     context.interrupt.listen()
     let text: String?
-    switch options.form {
-    case .mermaid: text = try export.mermaidDiagram(isStopped: context.interrupt.isRaised)
-    case .datadriven:
+    if options.form == .mermaid {
+      text = try export.mermaidDiagram(isStopped: context.interrupt.isRaised)
+    } else {
       let script = try export.datadrivenScript(isStopped: context.interrupt.isRaised)
       if let script { context.explain("the script has \(script.caseCount) cases") }
       text = script?.text
@@ -40,21 +40,13 @@ struct TraceExportCommand: Subcommand {
   /// Returns the index of the etcd cluster that `--group` names, or of the only cluster.
   private func selectedClusterIndex(in plan: Plan) throws(CommandFailure) -> Int {
     let names = plan.groups.map(\.name)
-    guard let groupName = options.groupName else {
-      if names.count == 1 { return 0 }
-      guard names.count > 1 else {
-        throw CommandFailure(.badInput, "'\(options.source.argument)' has no etcd cluster.")
-      }
-      throw CommandFailure(
-        .badInput,
-        "A trace covers one etcd cluster, but the scenario has \(names.count). "
-          + "Choose one with --group: \(names.joined(separator: ", ")).")
+    if let index = try options.groupIndex(in: plan) ?? (names.count == 1 ? 0 : nil) { return index }
+    guard names.count > 1 else {
+      throw CommandFailure(.badInput, "'\(options.source.argument)' has no etcd cluster.")
     }
-    if let index = names.firstIndex(of: groupName) { return index }
-    let guess = nearestName(to: groupName, among: names).map { "Did you mean '\($0)'? " } ?? ""
     throw CommandFailure(
       .badInput,
-      "'\(options.source.argument)' has no etcd cluster named '\(groupName)'. \(guess)"
-        + "Its clusters are: \(names.joined(separator: ", ")).")
+      "A trace covers one etcd cluster, but the scenario has \(names.count). "
+        + "Choose one with --group: \(names.joined(separator: ", ")).")
   }
 }

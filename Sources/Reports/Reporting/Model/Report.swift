@@ -87,6 +87,7 @@ enum ReportBlock {
   case waterfalls([WaterfallChart])
   case barTable(BarTable)
   case memberMap(MemberMap)
+  case diagram(PageDiagram)
   /// Replays that share one time slider, side by side where there is room (HTML only).
   case replays([ReplayView])
 

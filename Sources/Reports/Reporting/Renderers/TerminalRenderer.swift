@@ -107,5 +107,5 @@ struct TerminalRenderer {
   }
 
   private static let plain: [Character: Character] = Dictionary(
-    uniqueKeysWithValues: zip("─━╌┄│├┤┼┴└░▒▓█◆▲●▶◀÷×→·", "-=~.|+++++.:+#O^*></x>."))
+    uniqueKeysWithValues: zip("─━╌┄│┊├┤┼┴└░▒▓█◆▲●▶◀÷×→·", "-=~.|:+++++.:+#O^*></x>."))
 }

@@ -61,7 +61,7 @@ extension Outcome {
   }
 
   /// Returns `text` without the provider prefix, such as "aws:", if all regions have the same one.
-  func withoutProvider(_ text: String) -> String {
+  package func withoutProvider(_ text: String) -> String {
     let prefix = regions.commonProvider
     guard !prefix.isEmpty else { return text }
     return text.split(separator: prefix, omittingEmptySubsequences: false).joined()
@@ -151,7 +151,7 @@ extension [Judgement] {
 
 extension [String] {
   /// The provider prefix, such as "aws:", that all of these region names have; empty if none.
-  var commonProvider: String {
+  package var commonProvider: String {
     guard let first, let colon = first.firstIndex(of: ":") else { return "" }
     let prefix = String(first[...colon])
     return allSatisfy { $0.hasPrefix(prefix) } ? prefix : ""

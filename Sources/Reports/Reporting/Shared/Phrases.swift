@@ -4,7 +4,7 @@ import FedsimText
 func letter(_ index: Int) -> String { String(Array("ABCDEFGHIJKLMNOP")[index % 16]) }
 
 /// Returns a count with its noun: "1 lease", "2,000 leases".
-func counted(_ count: some BinaryInteger, _ noun: String) -> String {
+package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
   "\(Int64(count).grouped) \(noun)\(count == 1 ? "" : "s")"
 }
 
@@ -48,7 +48,7 @@ extension Array {
 
 extension Array where Element: Equatable {
   /// The elements in their order, without repetitions.
-  var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
+  package var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }
 
 extension [Int64] {

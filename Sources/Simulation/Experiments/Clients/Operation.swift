@@ -102,6 +102,11 @@ struct OperationTable: Sendable {
     slots.generation(of: id.slot) == id.generation
   }
 
+  /// Returns whether the operation `id`, which begins at `due`, is in flight.
+  func contains(_ id: OperationID, due: SimTime) -> Bool {
+    id.slot < operations.count && contains(id) && self[id].intended == due
+  }
+
   /// Accesses the operation `id`, which must be in flight.
   subscript(id: OperationID) -> Operation {
     @_transparent _read {

@@ -11,6 +11,7 @@ import FedsimSimKernel
 /// does not change the run.
 public final class GroupHistory {
   private var simulation: Simulation
+  private let cluster: ClusterID
   private let members: [MemberIndex]
   private let until: SimTime
   /// The steps that have been simulated but not yet returned.
@@ -23,7 +24,8 @@ public final class GroupHistory {
     var simulation = try Simulation(plan: plan, seed: seed)
     simulation.follow(ClusterID(group))
     simulation.start()
-    members = simulation.system.engine.groups[ClusterID(group)].members
+    cluster = ClusterID(group)
+    members = simulation.system.engine.groups[cluster].members
     self.until = .zero + min(plan.duration, until ?? plan.duration)
     self.simulation = simulation
   }
@@ -43,17 +45,10 @@ public final class GroupHistory {
   /// Simulates up to the next step and returns it; nil when there is none before the end.
   public func next() -> GroupStep? {
     while pending.isEmpty {
-      pending = ArraySlice(simulation.observers.follower?.takeSteps() ?? [])
+      let events = simulation.takeTracedEvents()
+      pending = events.compactMap { GroupStep($0, of: cluster, simulation.system.engine) }[...]
       if pending.isEmpty, !simulation.handleNextEvent(until: until) { return nil }
     }
     return pending.popFirst()
-  }
-}
-
-extension Simulation {
-  /// Records the history of `cluster` from now on. Call it before `start`.
-  mutating func follow(_ cluster: ClusterID) {
-    system.engine.emitRaftActivity(of: cluster)
-    observers.follower = RaftStepCollector(cluster: cluster)
   }
 }

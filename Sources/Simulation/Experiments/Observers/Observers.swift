@@ -12,7 +12,8 @@ struct Observers: Sendable {
 
   var probe: Probe?
   var story: StoryTeller?
-  var follower: RaftStepCollector?
+  /// The events that a trace has not taken yet; nil if the run is not traced.
+  var traced: [RunEvent]?
   private var records: RunRecords = RunRecords()
   private var clusters: ClusterMetrics
   private var clients: ClientMetrics
@@ -109,7 +110,7 @@ struct Observers: Sendable {
   mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
-    follower?.consume(observation, engine)
+    if traced != nil { recordForTrace(observation) }
     if isClosing { markUnrecovered(observation, engine.plan) }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
@@ -138,6 +139,17 @@ struct Observers: Sendable {
     }
   }
 
+  @inline(never) private mutating func recordForTrace(_ observation: EngineObservation) {
+    switch observation {
+    case .raft(let member, let activity): traced?.append(.raft(member, activity))
+    case .timeline(let event): traced?.append(.timeline(event))
+    case .roleChanged(let member, let change, _): traced?.append(.roleChanged(member, change))
+    case .reachableLeaderChanged(let cluster, let leader):
+      traced?.append(.leaderChanged(cluster, leader))
+    default: break
+    }
+  }
+
   /// Marks the duration in `observation`, which the end of the run has cut short, if it is a harm.
   private mutating func markUnrecovered(_ observation: EngineObservation, _ plan: Plan) {
     switch observation {
@@ -159,6 +171,7 @@ struct Observers: Sendable {
   ) {
     clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
     probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
+    traced?.append(.requestEnded(EndedRequest(id, operation, succeeded: succeeded, engine)))
     if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, engine) }
     guard operation.isMeasured else { return }
     if let call = operation.call {

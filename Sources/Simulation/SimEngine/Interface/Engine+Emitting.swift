@@ -47,8 +47,11 @@ public enum RaftActivity: Sendable {
   case stepped(CoreNote)
   /// The network lost a message to the member.
   case lost(Message)
+  /// A message that left its sender at `sent` is about to be passed to the Raft node. Its `from`
+  /// is the last hop, also for a request that a former leader has passed on.
+  case delivered(Message, sent: SimTime)
   /// A message reached the member while it was down.
-  case missed(Message)
+  case missed(Message, sent: SimTime)
   case crashed
   /// The member received a proposal from `Engine.proposeLater`.
   case deferredProposal

@@ -35,7 +35,7 @@ extension Engine {
         ? sendAppend(bytes: bytes, from: member, toPosition: position)
         : send(bytes: bytes, from: member, to: target)
     else { return trace(target, .lost(outgoing.message)) }
-    let slot = packets.insert(&outgoing, sent: now)
+    let slot = packets.insert(&outgoing, from: member, sent: now)
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
   }
 
@@ -90,16 +90,24 @@ extension Engine {
       return
     }
     let cluster = cluster(of: member)
+    if tracedCluster != nil { traceDelivery(of: slot, to: member) }
     packets[slot].deliver(
       to: &members[member], &runtimes[member].forwarding, at: now, &groups[cluster].traces, &output)
     packets.free(slot)
     processOutput(of: member)
   }
 
+  @inline(never) private mutating func traceDelivery(of slot: UInt32, to member: MemberIndex) {
+    var message = packets[slot].outgoing.message
+    message.from = MemberID(position: position(of: packets[slot].sender))
+    trace(member, .delivered(message, sent: packets[slot].sent))
+  }
+
   /// Discards a packet that reached `member` while it was down, and returns its message.
   @discardableResult mutating func dropPacket(_ slot: UInt32, at member: MemberIndex) -> Message {
+    let sent = packets[slot].sent
     let message = takeMessage(slot)
-    trace(member, .missed(message))
+    trace(member, .missed(message, sent: sent))
     return message
   }
 
@@ -134,7 +142,7 @@ extension Engine {
       return schedule(timer: report, for: member, at: now + timeout, .message)
     }
     let written = members[target].disk.write(bytes, at: now)
-    let slot = packets.insert(&snapshot, sent: now)
+    let slot = packets.insert(&snapshot, from: member, sent: now)
     packets[slot].incarnations = (members[member].incarnation, members[target].incarnation)
     schedule(.packetArrived(slot: slot), for: target, at: max(arrival, written), .message)
   }

@@ -16,6 +16,8 @@ struct Packet: Sendable {
   var header: Header = Header()
   var isInFlight: Bool = false
   var sent: SimTime = .zero
+  /// The member that sent it, which the message does not name if that member only passes it on.
+  var sender: MemberIndex = MemberIndex(0)
   /// For a snapshot, the incarnations that its sender and its target had when it was sent.
   var incarnations: (sender: UInt32, target: UInt32) = (0, 0)
   var outgoing: MemberOutput.Outgoing
@@ -71,10 +73,11 @@ struct PacketPool: Sendable {
 
   /// Takes the message out of `outgoing`, whose value is then arbitrary, and returns its slot.
   @inline(__always) mutating func insert(
-    _ outgoing: inout MemberOutput.Outgoing, sent: SimTime
+    _ outgoing: inout MemberOutput.Outgoing, from sender: MemberIndex, sent: SimTime
   ) -> UInt32 {
     let slot = freeSlots.popLast() ?? addSlot(like: outgoing)
     packets[Int(slot)].load(&outgoing, at: sent)
+    packets[Int(slot)].sender = sender
     return slot
   }
 

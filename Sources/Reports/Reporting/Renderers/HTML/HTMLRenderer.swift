@@ -92,6 +92,7 @@ struct HTMLRenderer {
     case .waterfalls(let charts): Markup("div", class: "columns", charts.map(\.markup))
     case .barTable(let table): table.markup
     case .memberMap(let map): map.markup(legendFor: [map.state])
+    case .diagram(let diagram): diagram.markup
     case .replays(let replays): Markup("div", class: "columns", replays.map(\.markup))
     case .group, .restricted, .rendered, .lines: .none
     }

@@ -150,6 +150,18 @@ enum PageStyle {
     @container (max-width: 800px) { .several .crowded { --drop: 38px; } }
     @container (max-width: 430px) { .crowded { --drop: 38px; } }
 
+    .diagram > svg { width: 100%; min-width: 860px; } .diagram text { font-size: 13px; }
+    .diagram .middle { text-anchor: middle; } .diagram .right { text-anchor: end; }
+    .diagram .name { fill: var(--ink); font-weight: 700; }
+    .diagram .life { stroke: var(--gray); stroke-width: 2; }
+    .diagram .down { stroke: var(--back); stroke-width: 4; stroke-dasharray: 5 3; }
+    .diagram .halo { paint-order: stroke; stroke: var(--back); stroke-width: 9px;
+      stroke-linejoin: round; }
+    .diagram .shaft { stroke: var(--c); } .diagram .bad .shaft { stroke-dasharray: 5 4; }
+    .diagram .awaited .shaft { stroke-width: 3; } .diagram .cross { font-size: 20px; }
+    .diagram .step :is(circle, path, text), .diagram .words { fill: var(--c); }
+    .diagram polyline { fill: none; stroke: var(--c); stroke-dasharray: 1 3; opacity: .6; }
+
     .replay { display: grid; grid-row: span 6; grid-template: subgrid / minmax(0, 1fr); }
     .replay > figcaption { padding-top: 10px; border-top: 1px solid var(--line); color: var(--ink);
       font-weight: 600; }

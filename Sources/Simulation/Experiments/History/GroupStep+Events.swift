@@ -6,41 +6,33 @@ import FedsimRaftHost
 import FedsimResults
 import FedsimSimEngine
 
-/// Collects the steps of one Raft group for `GroupHistory`.
-struct RaftStepCollector: Sendable {
-  private let cluster: ClusterID
-  private var steps: [GroupStep] = []
-
-  init(cluster: ClusterID) { self.cluster = cluster }
-
-  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
-    switch observation {
+extension GroupStep {
+  /// Creates the step of `cluster` that `event` stands for; nil if it stands for none.
+  init?(_ event: RunEvent, of cluster: ClusterID, _ engine: Engine) {
+    switch event {
     case .raft(let member, let activity):
-      let event: GroupStep.Event =
-        switch activity {
-        case .stepped(let note): .core(note)
-        case .lost(let message): .lost(message)
-        case .missed(let message): .missed(message)
-        case .crashed: .crashed
-        case .deferredProposal: .intruded("a federation controller writes to the cluster")
-        case .preloaded: .intruded("the member's log has entries from before the run")
-        }
-      steps.append(GroupStep(time: engine.now, member: engine.position(of: member), event: event))
+      let event: GroupStep.Event
+      switch activity {
+      case .stepped(let note): event = .core(note)
+      case .lost(let message): event = .lost(message)
+      case .delivered: return nil
+      case .missed(let message, _): event = .missed(message)
+      case .crashed: event = .crashed
+      case .deferredProposal: event = .intruded("a federation controller writes to the cluster")
+      case .preloaded: event = .intruded("the member's log has entries from before the run")
+      }
+      self.init(time: engine.now, member: engine.position(of: member), event: event)
     case .timeline(let event):
-      guard let text = faultOrStepText(on: event, engine.plan) else { return }
-      steps.append(GroupStep(time: engine.now, member: nil, event: .remarked(text)))
-    default: break
+      guard let text = Self.faultOrStepText(on: event, cluster, engine.plan) else { return nil }
+      self.init(time: engine.now, member: nil, event: .remarked(text))
+    default: return nil
     }
   }
 
-  /// Returns the steps that have been collected since the last call.
-  mutating func takeSteps() -> [GroupStep] {
-    defer { steps = [] }
-    return steps
-  }
-
   /// Returns the text for a fault or a step that concerns the cluster; nil for other events.
-  private func faultOrStepText(on event: TimelineEvent, _ plan: Plan) -> String? {
+  private static func faultOrStepText(
+    on event: TimelineEvent, _ cluster: ClusterID, _ plan: Plan
+  ) -> String? {
     switch event.kind {
     case _ where !["", plan.groups[cluster].name].contains(event.cluster): nil
     case .faultStarted: "fault: \(event.text)"
@@ -50,9 +42,7 @@ struct RaftStepCollector: Sendable {
     default: nil
     }
   }
-}
 
-extension GroupStep {
   /// Returns a label for the payload of `request`, such as "put-k17". Several are joined by "+".
   public static func words(of request: Message) -> String {
     if request.type == .readIndex { return "read" }

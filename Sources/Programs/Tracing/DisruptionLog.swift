@@ -1,0 +1,81 @@
+import FedsimControlPlane
+import FedsimExperiments
+import FedsimFederation
+import FedsimPlans
+import FedsimReporting
+import FedsimResults
+import FedsimScenarioFormat
+import FedsimSimKernel
+
+/// The faults and operators' steps that have begun in a run and can affect etcd.
+struct DisruptionLog {
+  struct Disruption {
+    /// What happens, such as "us-east-1 is lost", and its short name, such as "lose us-east-1".
+    let clause: String
+    let name: String
+    /// The index of the fault in the plan; -1 for a step.
+    let fault: Int
+    /// The index of the only cluster that it acts on; nil if it can affect any.
+    let group: Int?
+    let start: SimTime
+    /// The time at which it ended; nil if it has not.
+    var end: SimTime?
+
+    /// The clause that says that it ends.
+    var ending: String { "the \(fault < 0 ? "step" : "fault") \"\(name)\" ends" }
+  }
+
+  private let plan: Plan
+  private let outcome: Outcome
+  private var all: [Disruption] = []
+
+  init(_ plan: Plan) { (self.plan, outcome) = (plan, plan.outcome(of: [])) }
+
+  mutating func consume(_ event: RunEvent) {
+    guard case .timeline(let event) = event else { return }
+    let time = SimTime(nanoseconds: event.time)
+    switch event.kind {
+    case .faultStarted where plan.faults[event.fault].kind.canAffectEtcd:
+      add(outcome.faults[event.fault], event.fault, plan.faults[event.fault].kind.group, at: time)
+    case .stepStarted:
+      guard let index = plan.steps.firstIndex(where: { $0.text == event.text && !$0.isRollout })
+      else { return }
+      add(outcome.steps[index], -1, plan.steps[index].group, at: time)
+    case .faultEnded, .stepEnded:
+      let index = all.firstIndex {
+        $0.end == nil && $0.fault == event.fault && event.text.hasPrefix($0.name)
+      }
+      if let index { all[index].end = time }
+    default: break
+    }
+  }
+
+  private mutating func add(
+    _ summary: Outcome.FaultSummary, _ fault: Int, _ group: Int?, at time: SimTime
+  ) {
+    all.append(
+      Disruption(
+        clause: outcome.withoutProvider(summary.clause), name: summary.text, fault: fault,
+        group: group, start: time))
+  }
+
+  /// Returns those that can affect `cluster`, in the order in which they began.
+  func affecting(_ cluster: ClusterID) -> [Disruption] {
+    all.filter { $0.group == nil || $0.group == Int(cluster.index) }
+  }
+}
+
+extension ScenarioFault.Kind {
+  fileprivate var canAffectEtcd: Bool {
+    switch self {
+    case .endpoints, .overreach: return false
+    case .kubernetes(let fault):
+      switch fault.target {
+      case .nodes, .pods: return false
+      case .zone: return true
+      case .component(let component, _): return component == .etcd || component == .machine
+      }
+    default: return true
+    }
+  }
+}

@@ -1,0 +1,265 @@
+import FedsimExperiments
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimReporting
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimText
+
+/// A step of a diagram, with the step that it had to wait for.
+final class TracedStep {
+  var step: Diagram.Step
+  var cause: TracedStep?
+  /// What the step's lane does between the end of `cause` and the start of this step, unless it
+  /// waits for its disk or for a leader.
+  var wait: String = "waits"
+  /// The median delay of the link that a message took, in nanoseconds; nil for other steps.
+  var linkDelay: Int64?
+
+  init(_ step: Diagram.Step, cause: TracedStep?) { (self.step, self.cause) = (step, cause) }
+
+  var start: Int64 { step.start }
+  var end: Int64 { step.end }
+  var duration: Int64 { end - start }
+}
+
+/// The steps of one trace, and what happens to the members of its cluster meanwhile. A member's
+/// lane has its number as its ID. Times are nanoseconds since the start of the run.
+final class StepLog {
+  static let clientLane: Int = -1
+
+  let run: TracedRun
+  let cluster: ClusterID
+  let plan: Plan
+  let members: [MemberIndex]
+  /// The time at which the log begins.
+  let start: Int64
+  let disruptions: [DisruptionLog.Disruption]
+  var steps: [TracedStep] = []
+  /// The state of each member's Raft node after its latest step.
+  private(set) var states: [MemberIndex: CoreState] = [:]
+  /// The contexts that each member's heartbeats have carried for reads, until `forgetWaits`.
+  private(set) var readContexts: [MemberIndex: Set<MessageContext>] = [:]
+  private var outages: [MemberIndex: Periods] = [:]
+  private var fsyncs: [MemberIndex: Periods] = [:]
+  private var leaderless: [MemberIndex: Periods] = [:]
+
+  init(_ run: TracedRun, of cluster: ClusterID, from start: SimTime, _ all: DisruptionLog) {
+    (self.run, self.cluster, self.start) = (run, cluster, start.nanoseconds)
+    (plan, members) = (run.engine.plan, run.engine.groups[cluster].members)
+    disruptions = all.affecting(cluster)
+    for member in members {
+      outages[member, default: Periods()].set(!run.engine.isRunning(member), at: self.start)
+      fsyncs[member, default: Periods()].set(!run.engine.members[member].isIdle, at: self.start)
+    }
+  }
+
+  var now: Int64 { run.engine.now.nanoseconds }
+  var group: GroupPlan { plan.groups[cluster] }
+
+  func member(_ id: MemberID) -> MemberIndex { members[id.position] }
+
+  /// Returns the name of `member`, with that of its cluster if it could be taken for another.
+  func name(of member: MemberIndex) -> String {
+    let (own, name) = (run.engine.cluster(of: member), run.engine.runtimes[member].name)
+    let isAmbiguous = own != cluster && group.members.contains { $0.name == name }
+    return (isAmbiguous ? run.engine.name(of: own) + "/" : "") + name
+  }
+
+  /// Returns the members that `member` takes to be the voters.
+  func voters(knownTo member: MemberIndex) -> [MemberIndex] {
+    run.engine.members[member].node.configuration.voters.all.members.map(self.member)
+  }
+
+  /// Returns the median delay of a message from `member` to `peer` at this moment.
+  func delay(from member: MemberIndex, to peer: MemberIndex) -> Int64 {
+    let path = run.engine.runtimes[member].toPeer[run.engine.position(of: peer)]
+    return run.engine.network.medianDelay(of: path).nanoseconds
+  }
+
+  /// Appends a step that ends now, and began at `start` or else now.
+  @discardableResult func add(
+    _ kind: String, _ label: String, _ shape: Diagram.Shape, since start: Int64? = nil,
+    after cause: TracedStep? = nil, wait: String = "waits"
+  ) -> TracedStep {
+    let step = TracedStep(
+      Diagram.Step(kind, label, shape, start: start ?? now, end: now), cause: cause)
+    step.wait = wait
+    steps.append(step)
+    return step
+  }
+
+  /// Appends a message between two members that left at `sent` and arrives now.
+  @discardableResult func add(
+    _ kind: String, _ label: String, _ message: Message, sent: SimTime, after cause: TracedStep?,
+    wait: String = "waits"
+  ) -> TracedStep {
+    let (from, to) = (member(message.from), member(message.to))
+    let shape = Diagram.Shape.message(from: from.number, to: to.number)
+    let step = add(kind, label, shape, since: sent.nanoseconds, after: cause, wait: wait)
+    step.linkDelay = delay(from: from, to: to)
+    return step
+  }
+
+  /// Appends a message that left at `sent` and never arrives.
+  @discardableResult func addLost(
+    _ kind: String, _ label: String, from: Int, to: Int, sent: Int64
+  ) -> TracedStep {
+    let step = add(kind, label, .lost(from: from, to: to), since: sent)
+    (step.step.end, step.step.isHarm) = (sent, true)
+    return step
+  }
+
+  /// Records what `event` means for the members. Tracers call it after they have handled `event`,
+  /// so that they still see the previous `states`.
+  func record(_ event: RunEvent) {
+    switch event {
+    case .raft(let member, .stepped(let note)):
+      let time = max(now, start)
+      states[member] = note.state
+      if note.state.role != .leader { readContexts[member] = [] }
+      readContexts[member, default: []].insert(note.readContext ?? .none)
+      leaderless[member, default: Periods()].set(note.state.lead == .none, at: time)
+      if case .takeReady = note.step { fsyncs[member]?.set(true, at: time) }
+      if case .finishReady = note.step { fsyncs[member]?.set(false, at: time) }
+    case .timeline: recordOutages()
+    default: break
+    }
+  }
+
+  private func recordOutages() {
+    for member in members where outages[member]?.isOn == run.engine.isRunning(member) {
+      let (isRunning, isUp) = (run.engine.isRunning(member), run.engine.members[member].isUp)
+      outages[member]?.set(!isRunning, at: now)
+      fsyncs[member]?.set(false, at: now)
+      let label = isRunning ? "runs again" : isUp ? "is paused" : "goes down"
+      let step = add(isRunning ? "up" : "down", label, .event(member.number))
+      (step.step.importance, step.step.isHarm) = (.landmark, !isRunning)
+    }
+  }
+
+  /// Marks `last` and all steps that it waited for, fills the gaps between them with waits, and
+  /// returns them in order. With an `origin`, the first of them begins then.
+  func markAwaited(endingWith last: TracedStep, from origin: Int64? = nil) -> [TracedStep] {
+    var chain: [TracedStep] = []
+    for step in sequence(first: last, next: \.cause).reversed() {
+      if let from = chain.last?.end ?? origin, from < step.start,
+        let lane = step.step.shape.lanes.first
+      {
+        let (kind, label) = reason(forWait: from..<step.start, at: lane) ?? ("wait", step.wait)
+        let wait = Diagram.Step(kind, label, .event(lane), start: from, end: step.start)
+        chain.append(TracedStep(wait, cause: chain.last))
+        steps.insert(chain[chain.count - 1], at: steps.firstIndex { $0 === step } ?? 0)
+      }
+      chain.append(step)
+    }
+    let total = last.end - chain[0].start
+    for step in chain {
+      (step.step.isAwaited, step.step.importance) = (true, .key)
+      guard case .event = step.step.shape, step.duration > 0 else { continue }
+      if step.duration * 25 < total, step.step.kind != "fsync" { step.step.importance = .minor }
+    }
+    return chain
+  }
+
+  /// Returns the kind and label of a wait of which a member spent the most without a leader or with
+  /// an fsync; nil for another wait.
+  private func reason(forWait period: Range<Int64>, at lane: Int) -> (String, String)? {
+    let (member, length) = (MemberIndex(lane), period.upperBound - period.lowerBound)
+    if (fsyncs[member]?.overlap(with: period) ?? 0) * 2 >= length {
+      return ("diskWait", "waits for its disk")
+    }
+    let isLeaderless = (leaderless[member]?.overlap(with: period) ?? 0) * 2 >= length
+    return isLeaderless ? ("leaderWait", "waits for a leader") : nil
+  }
+
+  /// Returns the lane of `member`.
+  func lane(of member: MemberIndex, role: String, rank: Int) -> Diagram.Lane {
+    Diagram.Lane(
+      id: member.number, name: name(of: member), role: role, rank: rank,
+      outages: outages[member]?.all ?? [])
+  }
+
+  /// Returns the diagram of the steps until `end`, with the faults that begin or end meanwhile.
+  func diagram(lanes: [Diagram.Lane], until end: Int64) -> Diagram {
+    var banners: [Diagram.Step] = []
+    for disruption in disruptions {
+      let times = [disruption.start, disruption.end == disruption.start ? nil : disruption.end]
+      for case (let index, let time?) in times.map({ $0?.nanoseconds }).enumerated()
+      where (start...end).contains(time) {
+        let noun = disruption.fault < 0 ? "step" : "fault"
+        let label = index == 0 ? disruption.clause : disruption.ending
+        var banner = Diagram.Step(
+          noun + (index == 0 ? "Start" : "End"), label, .banner, start: time, end: time)
+        (banner.importance, banner.isHarm) = (.landmark, index == 0 && disruption.fault >= 0)
+        banners.append(banner)
+      }
+    }
+    let own = steps.filter { $0.end >= start }.map { traced -> Diagram.Step in
+      var step = traced.step
+      guard case .event = step.shape, traced.duration > 0 else { return step }
+      step.label += ", " + PlainNumber.duration(traced.duration)
+      return step
+    }
+    let sorted = (banners + own).enumerated()
+      .sorted { ($0.element.end, $0.offset) < ($1.element.end, $1.offset) }
+    return Diagram(lanes: lanes, steps: sorted.map(\.element))
+  }
+
+  /// A sentence about the faults and steps that began before the log and still last at `time`; nil
+  /// if there are none.
+  func earlierDisruptions(at time: Int64) -> String? {
+    let lasting = disruptions.filter {
+      $0.start.nanoseconds < start && $0.end?.nanoseconds ?? .max > time
+    }
+    let clauses = lasting.suffix(3).map { "\($0.clause) (since \($0.start.secondsText))" }
+    return clauses.isEmpty ? nil : "At that time, \(clauses.listed)."
+  }
+
+  /// Forgets the periods that ended before `time`, other than outages.
+  func forgetWaits(before time: Int64) {
+    for member in members {
+      fsyncs[member]?.forget(before: time)
+      leaderless[member]?.forget(before: time)
+      readContexts[member] = []
+    }
+  }
+}
+
+/// The periods in which a condition holds.
+struct Periods {
+  private var closed: [Range<Int64>] = []
+  private var since: Int64?
+
+  var isOn: Bool { since != nil }
+  /// All periods, of which the last may not have ended.
+  var all: [Range<Int64>] { closed + (since.map { [$0..<Int64.max] } ?? []) }
+
+  mutating func set(_ isOn: Bool, at time: Int64) {
+    if let since, !isOn, since < time { closed.append(since..<time) }
+    since = isOn ? since ?? time : nil
+  }
+
+  mutating func forget(before time: Int64) { closed.removeAll { $0.upperBound < time } }
+
+  /// Returns for how long the condition holds within `period`.
+  func overlap(with period: Range<Int64>) -> Int64 {
+    all.reduce(0) {
+      let common = $1.clamped(to: period)
+      return $0 + common.upperBound - common.lowerBound
+    }
+  }
+}
+
+extension RaftActivity {
+  /// The message that the member never gets, and when it left; nil for other activities.
+  func lostMessage(at now: Int64) -> (message: Message, sent: Int64)? {
+    switch self {
+    case .lost(let message): (message, now)
+    case .missed(let message, let sent): (message, sent.nanoseconds)
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,165 @@
+import FedsimResults
+import FedsimTestSupport
+import Foundation
+import XCTest
+
+@testable import FedsimCommands
+
+/// What `fedsim trace` draws and concludes, and how its options choose an instance.
+final class TraceDrawingTests: XCTestCase {
+  /// Returns a scenario whose leader is 40 ms from "near" and 160 ms from "far".
+  private func scenario(
+    members: String = "home: 1, near: 1, far: 1", operations: String = "put: 1, linearizableGet: 1",
+    faults: String = ""
+  ) -> String {
+    """
+    duration: 9s
+    regions:
+      - { name: home, rtt: { near: 40ms, far: 160ms } }
+      - { name: near, rtt: { far: 140ms } }
+      - far
+    network: { jitter: none }
+    groups: [{ name: etcd, members: { \(members) }, leader: home }]
+    load: [{ from: everywhere, arrivals: { poisson: 20/s }, mix: { \(operations) }, timeout: 2s }]
+    faults: [\(faults)]
+    """
+  }
+
+  private let loss: String = "{ at: 3s, kind: regionLoss, region: home }"
+
+  func testAWriteShowsItsTwoRoundTripsAndItsQuorum() throws {
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss)))
+    XCTAssertEqual(trace.region, "far")
+    XCTAssertLessThan(trace.end, 3_000_000_000, "it is from before the fault")
+    XCTAssertEqual(
+      trace.awaited.filter { $0.from != $0.to }.map(\.kind),
+      ["request", "forward", "append", "ack", "commitNotice", "response"])
+    XCTAssertEqual(trace.quorum?.members, ["home-a", "near-a"])
+    XCTAssertTrue(
+      trace.conclusion.contains(
+        /16\d ms for the round trip to the leader home-a and 4\d ms for the leader's round trip/),
+      trace.conclusion)
+  }
+
+  func testAReadShowsItsWaitForThePreviousRound() throws {
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss), ["--follow", "read"]))
+    XCTAssertEqual(
+      trace.awaited.filter { $0.end - $0.start > 10_000_000 }.map(\.kind),
+      ["previousRead", "readIndex", "heartbeat", "ack", "readIndexResponse"])
+    XCTAssertTrue(trace.conclusion.contains("the previous ReadIndex round"), trace.conclusion)
+  }
+
+  func testOptionsChooseARequestThatFailsAndItSaysWhy() throws {
+    let trace = try XCTUnwrap(
+      PrintedTrace.of(scenario(faults: loss), ["--at", "3s", "--from", "near"]))
+    XCTAssertEqual(trace.region, "near")
+    XCTAssertEqual(trace.error, "context deadline exceeded")
+    XCTAssertTrue(trace.steps.contains { $0.kind == "forward" && $0.lost })
+    XCTAssertTrue(trace.conclusion.contains("home-a, which never gets it"), trace.conclusion)
+  }
+
+  func testAnElectionRunsFromTheFaultUntilTheWinnerServes() throws {
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss), ["--follow", "election"]))
+    XCTAssertEqual(trace.steps.first?.text, "home is lost")
+    XCTAssertEqual(
+      trace.awaited.map(\.kind).filter { $0 != "diskWait" && $0 != "wait" },
+      ["timeout", "preVote", "grant", "vote", "grant", "elected", "append", "ack", "serve"])
+    XCTAssertEqual(
+      trace.leaderless, trace.awaited.first { $0.kind == "elected" }.map { $0.end - trace.start })
+  }
+
+  func testAnElectionThatIsNeverWonSaysWhy() throws {
+    let options = ["--follow", "election"]
+    let minority = try XCTUnwrap(
+      PrintedTrace.of(scenario(members: "home: 2, far: 1", faults: loss), options))
+    XCTAssertNil(minority.winner)
+    XCTAssertTrue(minority.conclusion.contains("only 1 is up"), minority.conclusion)
+    let distant = try XCTUnwrap(
+      PrintedTrace.of(scenario(), options + ["--set", "rtt=3s", "--set", "duration=20s"]))
+    XCTAssertNil(distant.winner)
+    XCTAssertGreaterThan(distant.failedCampaigns?["lateVotes"] ?? 0, 0)
+    XCTAssertTrue(distant.conclusion.contains("a quorum takes 3 s"), distant.conclusion)
+  }
+
+  func testAMissingSubjectNamesThoseThatTheScenarioHas() {
+    let table: [(options: [String], says: String)] = [
+      (["--follow", "read"], "has no read. --follow can show: write."),
+      (["--follow", "election"], "has no election after the one at its start."),
+      (["--from", "fra"], "Did you mean 'far'?"), (["--at", "1m"], "the run ends at"),
+    ]
+    for (options, says) in table {
+      let stage = Stage(input: scenario(operations: "put: 1"))
+      XCTAssertEqual(stage.run(["trace", "-", "--set", "duration=2s"] + options), .badInput)
+      XCTAssertTrue(stage.complained.contains(says), stage.complained)
+    }
+  }
+
+  func testManyMembersFitEveryWidthAndThoseThatDecideGetLanes() throws {
+    let many = scenario(members: "home: 3, near: 3, far: 3", faults: loss)
+    for (subject, width) in LongRun.cases([
+      ("write", 80), ("election", 80), ("read", 60), ("write", 120),
+    ]) {
+      let options = ["--follow", subject]
+      let text = try XCTUnwrap(PrintedTrace.text(of: many, options + ["--width", "\(width)"]))
+      let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+      XCTAssertLessThanOrEqual(lines.count, 41, text)
+      XCTAssertTrue(lines.allSatisfy { $0.count <= width } && text.allSatisfy(\.isASCII), text)
+      let heading = try XCTUnwrap(lines.first { $0.contains(/^ +m?s\s/) }, text)
+      for step in try XCTUnwrap(PrintedTrace.of(many, options)).awaited {
+        XCTAssertTrue(heading.contains(step.to ?? ""), "\(step)\n\(text)")
+      }
+    }
+  }
+
+  func testTheListAndThePageHaveTheSteps() throws {
+    try withFolder { folder in
+      let stage = Stage(input: scenario(faults: loss))
+      XCTAssertEqual(stage.run("trace", "-", "--accessible", "--html", "\(folder)/t.html"), .done)
+      XCTAssertTrue(stage.printed.contains("far-a to home-a: forward, 80 ms"), stage.printed)
+      XCTAssertFalse(stage.printed.contains("=="), stage.printed)
+      // An arrow's height is proportional to its time: 80 ms to the leader, and 20 ms from it.
+      let page = try read("\(folder)/t.html")
+      let heights = try ["forward", "near-a ← append"].map { label in
+        let pattern = try Regex("\(label)[^<]*</title><line[^>]* y1=.([0-9.]+)[^>]* y2=.([0-9.]+)")
+        let ends = try XCTUnwrap(page.firstMatch(of: pattern), label).output.dropFirst()
+        return ends.compactMap { $0.substring.flatMap { Double($0) } }.reduce(0) { $1 - $0 }
+      }
+      XCTAssertEqual(heights[0] / heights[1], 4, accuracy: 0.1)
+    }
+  }
+
+  func testMembersAndLoseNeedNoFile() throws {
+    let programs = try Programs.release()
+    let (status, output) = try programs.run(
+      "fedsim trace --members us-east-1,us-west-2,eu-west-1 --lose us-east-1 --follow election")
+    XCTAssertEqual(status, 0)
+    XCTAssertTrue(output.contains("Once us-east-1 is lost, etcd has no leader for"), output)
+  }
+
+  func testAnInterruptedTraceWritesNothing() {
+    let stage = Stage(input: scenario(), interrupt: Interrupt(listen: {}, isRaised: { true }))
+    XCTAssertEqual(stage.run("trace", "-"), .interrupted)
+    XCTAssertEqual(stage.printed, "")
+  }
+
+  /// The sample traces every sixth scenario.
+  func testEveryGalleryScenarioHasATraceOrLacksTheSubject() throws {
+    let programs = try Programs.release()
+    let files = Repository.files(below: "scenarios", withExtension: "json").sorted()
+    for index in stride(from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 6, long: 1))
+    {
+      for subject in ["write", "read", "election"] {
+        let command = "fedsim trace \(files[index]) --follow \(subject) 2>/dev/null"
+        let (status, output) = try programs.run(command)
+        guard status == 0 else {
+          let error = try programs.run(command.replacing("2>/dev/null", with: "-q"))
+          XCTAssertEqual(status, ExitCode.badInput.rawValue, command)
+          XCTAssertTrue(error.output.contains("has no \(subject)"), command + error.output)
+          continue
+        }
+        let lines = output.split(separator: "\n", omittingEmptySubsequences: false)
+        XCTAssertTrue(lines.count <= 41 && lines.allSatisfy { $0.count <= 80 }, command + output)
+      }
+    }
+  }
+}
