@@ -55,7 +55,26 @@ final class TraceDrawingTests: XCTestCase {
     XCTAssertEqual(trace.region, "near")
     XCTAssertEqual(trace.error, "context deadline exceeded")
     XCTAssertTrue(trace.steps.contains { $0.kind == "forward" && $0.lost })
-    XCTAssertTrue(trace.conclusion.contains("home-a, which never gets it"), trace.conclusion)
+    XCTAssertTrue(trace.conclusion.contains("home-a, which never handles it"), trace.conclusion)
+  }
+
+  func testAPausedMemberOrASlowDiskIsNamedAsTheCause() throws {
+    let pause = scenario(faults: "{ at: 3s, for: 5s, kind: pause, target: leader }")
+    let failed = try XCTUnwrap(PrintedTrace.of(pause, ["--at", "3s", "--from", "near"]))
+    XCTAssertTrue(failed.conclusion.contains("home-a does not run for"), failed.conclusion)
+    let disk = scenario(faults: "{ at: 3s, kind: slowDisk, target: near, extra: 400ms }")
+    let slow = try XCTUnwrap(PrintedTrace.of(disk, ["--at", "4s", "--from", "home"]))
+    XCTAssertTrue(
+      slow.conclusion.contains("needs far-a, because near-a still waits for its own fsync"),
+      slow.conclusion)
+  }
+
+  func testTheTimesOfAnElectionCountFromItsFault() throws {
+    let stall = scenario(faults: "{ at: 3s, for: 4s, kind: slowDisk, target: leader, extra: 4s }")
+    let trace = try XCTUnwrap(PrintedTrace.of(stall, ["--follow", "election"]))
+    XCTAssertTrue(trace.conclusion.contains("sends no heartbeats"), trace.conclusion)
+    let stated = try XCTUnwrap(trace.conclusion.firstMatch(of: /serves after ([\d.]+) s/))
+    XCTAssertEqual(Double(stated.1) ?? 0, Double(trace.end - 3_000_000_000) / 1e9, accuracy: 0.06)
   }
 
   func testAnElectionRunsFromTheFaultUntilTheWinnerServes() throws {
@@ -119,7 +138,7 @@ final class TraceDrawingTests: XCTestCase {
       XCTAssertFalse(stage.printed.contains("=="), stage.printed)
       // An arrow's height is proportional to its time: 80 ms to the leader, and 20 ms from it.
       let page = try read("\(folder)/t.html")
-      let heights = try ["forward", "near-a ← append"].map { label in
+      let heights = try ["forward", "near-a: append"].map { label in
         let pattern = try Regex("\(label)[^<]*</title><line[^>]* y1=.([0-9.]+)[^>]* y2=.([0-9.]+)")
         let ends = try XCTUnwrap(page.firstMatch(of: pattern), label).output.dropFirst()
         return ends.compactMap { $0.substring.flatMap { Double($0) } }.reduce(0) { $1 - $0 }

@@ -168,7 +168,7 @@ final class StepLog {
   /// an fsync; nil for another wait.
   private func reason(forWait period: Range<Int64>, at lane: Int) -> (String, String)? {
     let (member, length) = (MemberIndex(lane), period.upperBound - period.lowerBound)
-    if (fsyncs[member]?.overlap(with: period) ?? 0) * 2 >= length {
+    if timeInFsync(member, in: period) * 2 >= length {
       return ("diskWait", "waits for its disk")
     }
     let isLeaderless = (leaderless[member]?.overlap(with: period) ?? 0) * 2 >= length
@@ -214,8 +214,18 @@ final class StepLog {
     let lasting = disruptions.filter {
       $0.start.nanoseconds < start && $0.end?.nanoseconds ?? .max > time
     }
-    let clauses = lasting.suffix(3).map { "\($0.clause) (since \($0.start.secondsText))" }
-    return clauses.isEmpty ? nil : "At that time, \(clauses.listed)."
+    let clauses = lasting.suffix(3).map { "\($0.clause) at \($0.start.secondsText)" }
+    return clauses.isEmpty ? nil : "Earlier, \(clauses.listed), which still lasts."
+  }
+
+  /// Returns for how much of `period` the lane's member is down or paused.
+  func timeDown(_ lane: Int, in period: Range<Int64>) -> Int64 {
+    outages[MemberIndex(lane)]?.overlap(with: period) ?? 0
+  }
+
+  /// Returns for how much of `period` the Raft loop of `member` waits for an fsync.
+  func timeInFsync(_ member: MemberIndex, in period: Range<Int64>) -> Int64 {
+    fsyncs[member]?.overlap(with: period) ?? 0
   }
 
   /// Forgets the periods that ended before `time`, other than outages.
@@ -224,31 +234,6 @@ final class StepLog {
       fsyncs[member]?.forget(before: time)
       leaderless[member]?.forget(before: time)
       readContexts[member] = []
-    }
-  }
-}
-
-/// The periods in which a condition holds.
-struct Periods {
-  private var closed: [Range<Int64>] = []
-  private var since: Int64?
-
-  var isOn: Bool { since != nil }
-  /// All periods, of which the last may not have ended.
-  var all: [Range<Int64>] { closed + (since.map { [$0..<Int64.max] } ?? []) }
-
-  mutating func set(_ isOn: Bool, at time: Int64) {
-    if let since, !isOn, since < time { closed.append(since..<time) }
-    since = isOn ? since ?? time : nil
-  }
-
-  mutating func forget(before time: Int64) { closed.removeAll { $0.upperBound < time } }
-
-  /// Returns for how long the condition holds within `period`.
-  func overlap(with period: Range<Int64>) -> Int64 {
-    all.reduce(0) {
-      let common = $1.clamped(to: period)
-      return $0 + common.upperBound - common.lowerBound
     }
   }
 }

@@ -103,6 +103,17 @@ extension Plan {
   package func shortName(ofRegion index: Int) -> String {
     String(regions[index].name.trimmingPrefix(regions.map(\.name).commonProvider))
   }
+
+  /// Whether a packet can be lost on a connection that is open and not cut.
+  var losesPackets: Bool {
+    links.contains { $0.lossPartsPerMillion > 0 }
+      || faults.contains {
+        switch $0.kind {
+        case .linkLoss, .memberLoss: true
+        default: false
+        }
+      }
+  }
 }
 
 extension SimTime {

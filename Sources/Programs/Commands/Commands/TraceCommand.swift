@@ -147,6 +147,11 @@ package struct TraceCommand: Subcommand {
       },
       groupName.map { " in the cluster \($0)" }, time.map { " from \($0.compactText) on" },
     ].compactMap(\.self).joined()
+    guard !subjects.contains(subject) else {
+      return
+        "'\(source.argument)' has no \(subject.rawValue)\(conditions). To see one that it has, "
+        + "leave out --at, --from and --group."
+    }
     let isUndisturbed = subject == .election && conditions.isEmpty
     let others =
       subjects.isEmpty
@@ -163,19 +168,22 @@ package struct TraceCommand: Subcommand {
   package func groupIndex(in plan: Plan) throws(CommandFailure) -> Int? {
     guard let groupName else { return nil }
     let names = plan.groups.map(\.name)
-    if let index = names.firstIndex(of: groupName) { return index }
+    if let index = Self.index(of: groupName, in: names) { return index }
     throw unknown("etcd cluster", groupName, among: names, "clusters")
   }
 
-  /// Returns the index of the region that `--from` names, with or without its provider.
+  /// Returns the index of the region that `--from` names; nil without that option.
   private func regionIndex(in plan: Plan) throws(CommandFailure) -> Int? {
     guard let regionName else { return nil }
     let names = plan.regions.map(\.name)
-    let matches = names.indices.filter { names[$0].hasSuffix(":" + regionName) }
-    if let index = names.firstIndex(of: regionName) ?? (matches.count == 1 ? matches[0] : nil) {
-      return index
-    }
+    if let index = Self.index(of: regionName, in: names) { return index }
     throw unknown("region", regionName, among: names.indices.map(plan.shortName), "regions")
+  }
+
+  /// Returns the index of `name`, which can leave out the provider if that is unambiguous.
+  private static func index(of name: String, in names: [String]) -> Int? {
+    let matches = names.indices.filter { names[$0].hasSuffix(":" + name) }
+    return names.firstIndex(of: name) ?? (matches.count == 1 ? matches[0] : nil)
   }
 
   private func unknown(_ noun: String, _ name: String, among names: [String], _ plural: String)

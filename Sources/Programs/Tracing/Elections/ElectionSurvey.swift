@@ -30,7 +30,7 @@ final class ElectionSurvey {
     /// The time from which to trace, and what faults or steps did then, as a clause, if any did.
     let start: SimTime
     let cause: String?
-    /// The times at which the other elections begin that match the query.
+    /// The times at which other leaders that match the query are lost.
     let others: [SimTime]
   }
 
@@ -163,7 +163,7 @@ final class ElectionSurvey {
     )
     return Choice(
       election: election, start: causes[chosen]?.start ?? min(earliest, election.start),
-      cause: causes[chosen]?.clause, others: notable.filter { $0 != chosen }.map { all[$0].start })
+      cause: causes[chosen]?.clause, others: losses.filter { $0 != chosen }.map { all[$0].start })
   }
 
   /// Returns the latest faults or steps that began shortly before `election`, or else one that

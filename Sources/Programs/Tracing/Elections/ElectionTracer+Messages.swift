@@ -43,7 +43,7 @@ extension ElectionTracer {
     let candidate = message.type.isResponse ? member : from
     guard let campaign = campaign(of: candidate, at: sent) else { return }
     if log.run.engine.reaches(member, from: from) {
-      campaign.failures.append(log.plan.dropsMessages ? .lostMessages : .reconnecting)
+      campaign.failures.append(log.plan.losesPackets ? .lostMessages : .reconnecting)
     } else if !campaign.failures.contains(.noMajority), !log.run.engine.isRunning(member) {
       // The dotted lane already shows that this member cannot vote.
       step.step.importance = .minor
@@ -155,18 +155,5 @@ extension ElectionTracer {
       wait: isAppend ? "waits to send the append again" : "waits")
     campaign.replication[follower] = step
     if isAcknowledgment { campaign.latest = step }
-  }
-}
-
-extension Plan {
-  /// Whether a message can be lost on a connection that is open and not cut.
-  fileprivate var dropsMessages: Bool {
-    links.contains { !$0.isReliable }
-      || faults.contains {
-        switch $0.kind {
-        case .linkLoss, .memberLoss: true
-        default: false
-        }
-      }
   }
 }

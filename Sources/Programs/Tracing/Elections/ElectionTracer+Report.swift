@@ -86,20 +86,22 @@ extension ElectionTracer {
       return []
     }
     let (opened, lost) = (chain[0].end, leaderless.all.first?.lowerBound ?? elected)
-    let start = min(lost, chain[0].start)
+    let start = choice.cause == nil ? min(lost, chain[0].start) : log.start
     let gap = leaderless.overlap(with: log.start..<end)
     let state = gap > 0 ? "has no leader for \(PlainNumber.duration(gap))" : "changes its leader"
-    let delay = start - log.start
+    let delay = lost - start
     let first =
       choice.cause != nil && delay > log.group.heartbeat.nanoseconds
       ? "\(opening) keeps its leader for \(PlainNumber.duration(delay)), and then \(state)."
       : "\(opening) \(state)."
     let restored = withoutQuorum.all.last.map { min($0.upperBound, opened) } ?? start
+    // A member that is cut off delays no winner, unless it later deposes the leader.
+    let firstCampaign = delay > 0 ? campaigns.first?.start : firstViableStart
     let voting = campaign.votingStart?.end ?? elected
     let marks: [(Int64, String)] = [
       (restored, "until a majority is up and connected"),
       (
-        min(firstViableStart ?? opened, opened),
+        min(firstCampaign ?? opened, opened),
         chain[0].step.kind == "timeoutNow"
           ? "for the handover" : "until an election timeout expires"
       ),
@@ -115,7 +117,11 @@ extension ElectionTracer {
     }
     let total = PlainNumber.duration(served.end - start)
     let list = parts.isEmpty ? "" : ": \(parts.listed)"
-    return [first, "\(log.name(of: campaign.member)) serves after \(total)\(list)."]
+    let stall = election.formerLeader.flatMap {
+      isLeaderStalled ? "\(log.name(of: $0)) sends no heartbeats while it waits for an fsync." : nil
+    }
+    return [first, stall, "\(log.name(of: campaign.member)) serves after \(total)\(list)."]
+      .compactMap(\.self)
   }
 
   private var sentenceWithoutWinner: String {
@@ -125,19 +131,21 @@ extension ElectionTracer {
         + "until the run ends."
     }
     let challengers = campaigns.map { log.name(of: $0.member) }.distinct
-    return "\(opening) keeps its leader, although \(challengers.abbreviated(to: 2)) "
+    let names = challengers.count > 3 ? "\(challengers.count) members" : challengers.listed
+    return
+      "\(opening) keeps its leader, although \(names) "
       + "\(challengers.count == 1 ? "campaigns" : "campaign") against it."
   }
 
   /// Returns how many of the campaigns that began before `time` failed for each reason, the most
-  /// frequent first. Those that could reach no majority have not delayed a winner.
+  /// frequent first. A member that was cut off from a majority that existed does not count.
   private func failureCounts(before time: Int64) -> [(failure: Candidacy.Failure, count: Int)] {
     let recent = campaigns.filter { $0.start < time && $0 !== outcome?.campaign }.compactMap(
       \.failure)
     return Candidacy.Failure.allCases.map { failure in
       (failure: failure, count: recent.count { $0 == failure } + (earlierFailures[failure] ?? 0))
     }.filter {
-      $0.count > 0 && ($0.failure != .noMajority || outcome == nil)
+      $0.count > 0 && ($0.failure != .noMajority || outcome == nil || !withoutQuorum.all.isEmpty)
     }.sorted { ($1.count, $0.failure) < ($0.count, $1.failure) }
   }
 
@@ -181,7 +189,7 @@ extension ElectionTracer {
     let sentence = "Each election timeout is drawn from \(range)"
     guard let roundTrip = roundTrips.min(), roundTrip * 3 >= timeout else {
       // A member that restarts shortens its first timeout.
-      return withoutQuorum.all.isEmpty ? sentence + ", and restarts with each heartbeat." : nil
+      return withoutQuorum.all.isEmpty ? sentence + ", and counts from the last heartbeat." : nil
     }
     return sentence + ", and a round trip to a quorum takes \(PlainNumber.duration(roundTrip))."
   }

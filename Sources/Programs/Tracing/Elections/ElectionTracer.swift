@@ -30,6 +30,8 @@ final class ElectionTracer {
   private(set) var firstViableStart: Int64?
   /// The start of the first campaign that only repeats what the diagram has already shown.
   private(set) var repetitionStart: Int64?
+  /// Whether the former leader was waiting for its disk when the first follower timed out.
+  private(set) var isLeaderStalled: Bool = false
   private(set) var hasDroppedSteps: Bool = false
   private(set) var isFinished: Bool = false
   private var departure: SimTime = .zero
@@ -123,6 +125,10 @@ final class ElectionTracer {
     if repetitionStart == nil, campaigns.count(where: { $0.member == member }) >= (isViable ? 2 : 1)
     {
       repetitionStart = log.now
+    }
+    if campaigns.isEmpty, let leader = choice.election.formerLeader, leader != member {
+      let length = log.group.electionTimeout.nanoseconds / 2
+      isLeaderStalled = log.timeInFsync(leader, in: log.now - length..<log.now) == length
     }
     campaigns.append(campaign)
     forgetOldSteps()

@@ -39,6 +39,7 @@ final class ReadPath: RaftPath {
   private(set) var result: TracedStep?
   private(set) var quorum: Quorum?
   private(set) var leader: MemberIndex?
+  private(set) var unhandled: (member: MemberIndex, sent: Int64)?
   /// The contexts with which the serving member has asked in this round.
   private var contexts: [[UInt8]] = []
   private var questions: [Question] = []
@@ -63,6 +64,11 @@ final class ReadPath: RaftPath {
     {
       contexts.append(context)
       if note.state.role == .leader { addQuestion(context, at: member, after: origin) }
+      if askedMember == nil, unhandled == nil, note.state.role == .follower,
+        note.state.lead != .none
+      {
+        unhandled = (log.member(note.state.lead), log.now)
+      }
     }
   }
 
@@ -80,7 +86,7 @@ final class ReadPath: RaftPath {
     let shape = Diagram.Shape.lost(from: from.number, to: member.number)
     guard isHeartbeat || isOwn(message), !lost.contains(shape) else { return }
     lost.append(shape)
-    if message.type == .readIndex { askedMember = member }
+    if message.type == .readIndex { (askedMember, unhandled) = (member, nil) }
     let (kind, label) =
       isHeartbeat
       ? ("heartbeat", "heartbeat")
@@ -127,7 +133,7 @@ final class ReadPath: RaftPath {
       "readIndex", "ReadIndex", message, sent: sent, after: detour?.step ?? origin,
       wait: detour == nil ? "waits, and asks again" : "waits")
     if askedMember != nil { step.step.importance = .minor }
-    askedMember = member
+    (askedMember, unhandled) = (member, nil)
     guard log.states[member]?.role == .leader else {
       return detours.append((context, member, step))
     }
@@ -200,8 +206,11 @@ final class ReadPath: RaftPath {
   var obstacle: String {
     let name = log.name(of: server)
     guard let question = questions.last else {
-      guard let askedMember else { return "\(name) knows no leader to ask for the read index." }
-      return "\(name) asks \(log.name(of: askedMember)) for the read index, which no leader gets."
+      guard let askedMember = askedMember ?? unhandled?.member else {
+        return "\(name) knows no leader to ask for the read index."
+      }
+      return
+        "\(name) asks \(log.name(of: askedMember)) for the read index, and no leader handles that."
     }
     let leader = log.name(of: question.leader)
     guard !questions.contains(where: { $0.confirmation != nil }) else {

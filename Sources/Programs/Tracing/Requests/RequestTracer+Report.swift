@@ -8,13 +8,13 @@ import FedsimSimEngine
 import FedsimSimKernel
 import FedsimText
 
-// The diagram of a request, and the sentences that say where its time went.
+// The diagram of a request.
 extension RequestTracer {
-  private var path: (any RaftPath)? { attempts.last?.path }
-  private var latency: Int64 { (request.ended - request.due).nanoseconds }
-  private var load: LoadPlan { log.plan.loads[request.load] }
+  var path: (any RaftPath)? { attempts.last?.path }
+  var latency: Int64 { (request.ended - request.due).nanoseconds }
+  var load: LoadPlan { log.plan.loads[request.load] }
   private var subject: TraceSubject { request.kind.isWrite ? .write : .read }
-  private var noun: String {
+  var noun: String {
     request.kind.isSerializableRead
       ? "serializable read" : request.kind == .update ? "update" : subject.rawValue
   }
@@ -79,106 +79,11 @@ extension RequestTracer {
         let isLearner = log.run.engine.members[member].node.isLearner
         let role =
           !log.members.contains(member)
-          ? "other cluster" : member == leader ? "leader" : isLearner ? "learner" : "follower"
+          ? "other cluster"
+          : member == leader
+            ? "leader" : member == initialLeader ? "old leader" : isLearner ? "learner" : "follower"
         return log.lane(of: member, role: role, rank: index + 1)
       }
-  }
-
-  private func conclusion(_ chain: [TracedStep]) -> [String] {
-    let region = log.plan.shortName(ofRegion: load.region)
-    let target = log.plan.groups.count > 1 ? "the cluster \(log.group.name)" : nil
-    let opening =
-      load.apiServerZone == nil
-      ? "\(noun == "update" ? "An" : "A") \(noun) from \(region)\(target.map { " to \($0)" } ?? "")"
-      : "A \(noun) of an API server in \(region) to \(target.map { "the etcd of \($0)" } ?? "etcd")"
-    let time = PlainNumber.duration(latency)
-    if let error = request.error {
-      return ["\(opening) fails after \(time) with \"\(error)\"."] + [obstacle].compactMap(\.self)
-    }
-    let parts = shares(of: chain).filter { $0.time * 20 >= latency }.prefix(4)
-    let texts = parts.map { "\(PlainNumber.duration($0.time)) for \($0.reason)" }
-    let remarks =
-      request.kind.isSerializableRead
-      ? ["The member answers from its own store without a quorum, so the result can be stale."]
-      : parts.contains { $0.reason == Self.previousRound }
-        ? ["A member has one ReadIndex round in flight at a time, and later reads wait for it."]
-        : []
-    return ["\(opening) takes \(time)" + (texts.isEmpty ? "." : ": \(texts.listed).")] + remarks
-  }
-
-  /// A sentence that says how far the last attempt came; nil if the error says it all.
-  private var obstacle: String? {
-    guard let attempt = attempts.last else { return nil }
-    let name = log.name(of: attempt.server)
-    guard attempt.latest != nil else { return "Its request does not reach \(name)." }
-    if let path, path.result == nil {
-      return attempt.error?.contains("timed out") ?? true ? path.obstacle : nil
-    }
-    if attempt.hasResponse, path != nil || !request.kind.isLinearizableRead { return nil }
-    if attempt.departure != nil, !attempt.hasResponse {
-      return "What \(name) sends does not arrive in time."
-    }
-    return path == nil && request.kind.isLinearizableRead
-      && attempt.latest?.step.kind == "processor"
-      ? "It waits at \(name) for an earlier ReadIndex round, which does not end." : nil
-  }
-
-  private static let previousRound: String = "the previous ReadIndex round to end"
-
-  /// Returns the time of the awaited steps by its reason, the largest first.
-  private func shares(of chain: [TracedStep]) -> [(reason: String, time: Int64)] {
-    var shares: [(reason: String, time: Int64)] = []
-    func add(_ time: Int64, _ reason: String) {
-      if let index = shares.firstIndex(where: { $0.reason == reason }) {
-        shares[index].time += time
-      } else {
-        shares.append((reason, time))
-      }
-    }
-    let finalStart = attempts.last?.sent ?? 0
-    for step in chain {
-      guard step.start >= finalStart else {
-        add(step.duration, earlierAttempts)
-        continue
-      }
-      // A message that takes much longer than its link has waited somewhere on the way.
-      var excess = step.duration - (step.linkDelay ?? step.duration)
-      if excess < max(2_000_000, (step.linkDelay ?? 0) / 4) { excess = 0 }
-      add(excess, "messages that are queued or retransmitted")
-      add(step.duration - excess, reason(for: step))
-    }
-    return shares.enumerated().sorted {
-      ($1.element.time, $0.offset) < ($0.element.time, $1.offset)
-    }
-    .map(\.element)
-  }
-
-  private var earlierAttempts: String {
-    let earlier = attempts.dropLast()
-    guard earlier.allSatisfy({ $0.hasResponse && $0.error == nil }) else {
-      return counted(earlier.count, "failed attempt")
-    }
-    return request.kind == .update
-      ? counted(earlier.count, "conflicting transaction")
-      : counted(earlier.count, "earlier request")
-  }
-
-  private func reason(for step: TracedStep) -> String {
-    let names = step.step.shape.lanes.filter { $0 >= 0 }.map { log.name(of: MemberIndex($0)) }
-    switch step.step.kind {
-    case "request", "response": return "the client's round trip to \(names[0])"
-    case "relay": return "the round trip to the cluster that owns the object"
-    case "forward", "commitNotice", "readIndex", "readIndexResponse":
-      return "the round trip to the leader \(path?.leader.map(log.name) ?? "")"
-    case "append", "heartbeat", "ack":
-      let follower = step.step.kind == "ack" ? names[0] : names[1]
-      return "the leader's round trip to its quorum (\(follower))"
-    case "fsync", "diskWait": return "fsyncs"
-    case "previousRead": return Self.previousRound
-    case "leaderWait": return "a leader to be elected"
-    case "processor": return "the processor of \(names[0])"
-    default: return "the time in which \(names.first ?? "the client") \(step.step.label)"
-    }
   }
 
   /// A sentence that says which request this is.

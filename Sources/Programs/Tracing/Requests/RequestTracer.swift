@@ -23,6 +23,8 @@ protocol RaftPath: AnyObject {
   var quorum: Quorum? { get }
   /// The member that took the request up as the leader; nil if none has.
   var leader: MemberIndex? { get }
+  /// The member to which the request was last sent and that has not handled it, and when it left.
+  var unhandled: (member: MemberIndex, sent: Int64)? { get }
   /// A sentence that says how far the request has come without a result.
   var obstacle: String { get }
 
@@ -175,6 +177,12 @@ final class RequestTracer {
     if attempt.latest == nil {
       log.addLost(
         "request", verb, from: StepLog.clientLane, to: attempt.contacted.number, sent: attempt.sent)
+    }
+    if let (member, sent) = attempt.path?.unhandled, attempt.path?.result == nil {
+      let step = log.add(
+        "unhandled", "sends it to \(log.name(of: member))", .event(attempt.server.number),
+        since: sent)
+      step.step.end = sent
     }
     guard let error = attempt.error, let response = last, !isLast else { return }
     let step = log.add("error", error, .event(StepLog.clientLane), since: response.end)

@@ -18,6 +18,7 @@ final class WritePath: RaftPath {
   private(set) var result: TracedStep?
   private(set) var quorum: Quorum?
   private(set) var leader: MemberIndex?
+  private(set) var unhandled: (member: MemberIndex, sent: Int64)?
 
   /// The step with which each member got the write, and that in which it stored the entry.
   private var received: [MemberIndex: TracedStep]
@@ -47,11 +48,18 @@ final class WritePath: RaftPath {
       let shape = Diagram.Shape.lost(from: from.number, to: member.number)
       guard let kind = kind(of: message), !lost.contains(shape) else { return }
       lost.append(shape)
-      if message.type == .propose { forwardedTo = member }
+      if message.type == .propose { (forwardedTo, unhandled) = (member, nil) }
       log.addLost(kind, kind, from: from.number, to: member.number, sent: sent)
     } else if case .delivered(let message, let sent) = activity {
       delivery = (message, sent, addStep(for: message, sent: sent, to: member))
     } else if case .stepped(let note) = activity {
+      if member == server, case .takeReady(let ready) = note.step,
+        let proposal = (ready.messages + ready.messagesAfterPersist).first(where: {
+          kind(of: $0) == "forward"
+        })
+      {
+        (forwardedTo, unhandled) = (log.member(proposal.to), (log.member(proposal.to), log.now))
+      }
       recordDisk(note.step, at: member)
       recordCommit(note, at: member)
     }
@@ -80,14 +88,15 @@ final class WritePath: RaftPath {
     let from = log.member(message.from)
     guard kind != "ack" else {
       guard let fsync = stored[from], fsync.end <= sent.nanoseconds else { return nil }
-      let step = log.add(kind, kind, message, sent: sent, after: fsync)
+      let label = log.voters(knownTo: member).contains(from) ? kind : "ack, no vote"
+      let step = log.add(kind, label, message, sent: sent, after: fsync)
       acknowledgments.append((from, member, step))
       return step
     }
     guard let cause = received[from], cause.end <= sent.nanoseconds else { return nil }
     let wait = kind == "append" ? "holds the append back (flow control)" : "waits"
     let step = log.add(kind, kind, message, sent: sent, after: cause, wait: wait)
-    if kind == "forward" { (forwardedTo, proposer) = (member, member) }
+    if kind == "forward" { (forwardedTo, proposer, unhandled) = (member, member, nil) }
     // The member has rejected the earlier appends, or it would have begun its fsync.
     if received[member]?.step.kind == "append" { received[member]?.step.importance = .minor }
     if kind == "append" || entry == nil { received[member] = step }
@@ -143,12 +152,17 @@ final class WritePath: RaftPath {
         return "\(log.name(of: server)) "
           + (isLeaderless ? "knows no leader to forward it to." : "does not pass it to a leader.")
       }
-      let verb = forwardedTo != proposer ? "never gets it" : "no longer leads"
+      let verb = forwardedTo != proposer ? "never handles it" : "no longer leads"
       return "\(log.name(of: server)) forwards it to \(log.name(of: forwardedTo)), which \(verb)."
     }
     guard quorum == nil else {
       return "\(log.name(of: leader)) commits it, but \(log.name(of: server)) does not learn that "
         + "in time."
+    }
+    if let current = log.run.engine.groups[log.cluster].leader, current != leader {
+      return
+        "\(log.name(of: leader)) appends it but cannot commit it, and "
+        + "\(log.name(of: current)) has replaced it as the leader."
     }
     let voters = log.voters(knownTo: leader)
     let count =

@@ -169,10 +169,9 @@ struct PageDiagram {
   }
 
   private func caption(of step: Diagram.Step) -> String {
-    let place = step.shape.lanes.last.map(diagram.name).map { $0.cut(to: 22) }
-    guard let place else { return step.label }
-    return step.shape.lanes.count == 1
-      ? "\(place): \(step.label)" : "\(place) ← \(diagram.text(of: step))"
+    let place = step.shape.lanes.map { diagram.name(ofLane: $0).cut(to: 22) }.joined(
+      separator: " → ")
+    return (place.isEmpty ? "" : place + ": ") + diagram.text(of: step)
   }
 
   /// The caption of each step, as near to its height as the others allow, with a line to the step.

@@ -33,7 +33,7 @@ package struct TraceReport: Reportable {
       let picture = PageDiagram(diagram, unit: unit)
       let key = "Time runs downward, to scale. The \(subject) waits for the thick, colored steps. "
       return PageCover(
-        title: "Trace of \(subject == "election" ? "an" : "a") \(subject) in \(scenario)",
+        title: "\(scenario): one \(subject), message by message",
         summary: [conclusion.joined(separator: " ")],
         pictures: [.diagram(picture), .smallPrint(key + picture.omissions)], footer: notes)
     }
