@@ -14,6 +14,8 @@ public struct Outcome: Sendable {
   public var document: String = ""
   /// Canonical text of load, duration and warm-up; equal texts are comparable loads.
   public var loadSignature: String = ""
+  /// Canonical text of the faults and of the steps that destroy members; nil in old result files.
+  package var faultSignature: String?
   /// The configured run length and the unmeasured warm-up at its start, in simulated nanoseconds.
   public var duration: Int64 = 0
   public var warmup: Int64 = 0

@@ -32,6 +32,8 @@ public struct SeedResult: Sendable {
   /// The stretches from a fault until service was as before, in order; one that lasted to the end
   /// of the run ends there.
   public var disturbances: [ExpectRule.Window] = []
+  /// When clients were down; empty in results before 0.6.
+  package var downtimes: [Downtime] = []
 
   public init(
     seed: UInt64, digest: String, isComplete: Bool, events: UInt64, endTime: Int64,

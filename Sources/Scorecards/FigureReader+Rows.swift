@@ -3,8 +3,8 @@ import FedsimStatistics
 
 // The definition of each row in terms of metrics.
 extension FigureReader {
-  private var isKubernetes: Bool { outcome.hasData(.nodesTotal) }
-  private var isDisturbed: Bool { outcome.runs.contains { !$0.disturbances.isEmpty } }
+  var isKubernetes: Bool { outcome.hasData(.nodesTotal) }
+  var isDisturbed: Bool { outcome.runs.contains { !$0.disturbances.isEmpty } }
 
   /// Returns `part` as parts per million of `whole`, and at least 1 if `part` is not zero.
   private func share(_ part: Int64, of whole: Int128) -> Int64? {
@@ -39,6 +39,7 @@ extension FigureReader {
   private func slowestCluster(
     _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels
   ) -> ScoreFigure? {
+    if let figure = unanswered(metric, statistic, phase, filter) { return figure }
     let clusters =
       metric == .apiWrite || metric == .apiRead ? outcome.labelValues(.cluster, of: metric) : []
     guard clusters.count > 1 else { return latency(metric, statistic, phase, filter) }
@@ -106,6 +107,7 @@ extension FigureReader {
       : withoutLostClusters(.deployPartlyBlocked, parts: .deployPartlyBlockedBy)
     guard !isKubernetes else {
       card[.apiDowntime] = worstRegion(of: .apiDowntime) { apiDowntime($0, without: lost) }
+      markSimultaneous(&card[.apiDowntime])
       card[.requestsFailedInFault] = failedShare(
         .apiFailed, of: .apiCommands, in: .fault, without: lost)
       card[.requestsFailed] = failedShare(.apiFailed, of: .apiCommands, in: nil, without: lost)
@@ -137,6 +139,7 @@ extension FigureReader {
       $0?.value ?? 0 > (card[.apiDowntime]?.value ?? 0) / 10 * 9
     }
     card[.apiDowntime]?.affectsAllRequests = isShared
+    markSimultaneous(&card[.apiDowntime])
   }
 
   func countRegionsWithDowntime(into card: inout Scorecard) {
@@ -239,14 +242,18 @@ extension FigureReader {
     card[.lostUpdates] = total(.lostUpdates)
     card[.dataLoss] = dataLoss
     card[.traffic] = computed(.wanBytes) { run in
-      let time = max(1, Int128(run.endTime) - Int128(run.measuredFrom ?? outcome.warmup))
-      return run.number(.wanBytes).map { Int64(clamping: Int128($0) * 1_000_000_000 / time) }
+      let time = run.normalTime(in: outcome)
+      let bytes = run.normalRecords(of: .wanBytes).reduce(Int128(0)) {
+        $0 + Int128($1.value.scalar ?? 0)
+      }
+      return time > 0 && run.number(.wanBytes) != nil
+        ? Int64(clamping: Int128(Int64(clamping: bytes)) * 1_000_000_000 / time) : nil
     }
     guard !isKubernetes else { return }
     card[.staleReads] = computed(.staleness) { run in
       // In a federation, only the objects of other regions can be stale.
-      let samples = run.records(of: .staleness).filter {
-        $0.window == nil && (!outcome.hasFederation || $0.labels[.from] != $0.labels[.to])
+      let samples = run.normalRecords(of: .staleness).filter {
+        !outcome.hasFederation || $0.labels[.from] != $0.labels[.to]
       }.reduce(into: Histogram()) { $0.merge($1.value.histogram ?? Histogram()) }
       let stale = samples.nonZero.reduce(Int64(0)) { $1.value > 0 ? $0 + $1.count : $0 }
       return share(stale, of: Int128(samples.count))
@@ -255,6 +262,23 @@ extension FigureReader {
 }
 
 extension SeedResult {
+  /// Whether the traffic and the staleness before the first fault are recorded apart. They are not
+  /// in a run without faults, nor in results before 0.6.
+  private var separatesNormalOperation: Bool {
+    !disturbances.isEmpty && !records(of: .zoneBytes, byPhase: true).isEmpty
+  }
+
+  /// Returns the records of the traffic or the staleness in normal operation.
+  func normalRecords(of metric: Metric) -> [MetricRecord] {
+    records(of: metric, byPhase: separatesNormalOperation).filter { $0.window == nil }
+  }
+
+  /// Returns the nanoseconds that `normalRecords` cover.
+  func normalTime(in outcome: Outcome) -> Int128 {
+    let end = separatesNormalOperation ? disturbances[0].from : endTime
+    return max(0, Int128(end) - Int128(measuredFrom ?? outcome.warmup))
+  }
+
   /// The number of stopped pods of all clusters over time; nil if no pod stopped.
   package var stoppedPods: SeriesRecord? { summedSeries(of: .podsStopped) }
 

@@ -29,7 +29,8 @@ package struct MonthlyCost: Sendable {
 
   package var total: Int64 { workers + controlPlanes + traffic }
 
-  /// Prices `machines`, and the traffic of the runs of `outcome` at their average rate.
+  /// Prices `machines`, and the traffic of the runs of `outcome` at their average rate before
+  /// any fault.
   package init(_ machines: MachineInventory, _ outcome: Outcome, _ prices: InfrastructurePrices) {
     // A saved file can claim any number, and the sum of three parts must not overflow.
     func bounded(_ amount: Int128) -> Int64 { min(Int64(clamping: amount), .max / 4) }
@@ -42,9 +43,11 @@ package struct MonthlyCost: Sendable {
     var bytes: Int128 = 0
     var price: Int128 = 0
     for run in outcome.runs {
-      time += Int128(run.endTime) - Int128(run.measuredFrom ?? outcome.warmup)
-      price += Int128(run.number(.zoneBytes) ?? 0) * Int128(prices.zoneGigabyte)
-      for record in run.records(of: .wanBytes) where record.window == nil {
+      time += run.normalTime(in: outcome)
+      for record in run.normalRecords(of: .zoneBytes) {
+        price += Int128(record.value.scalar ?? 0) * Int128(prices.zoneGigabyte)
+      }
+      for record in run.normalRecords(of: .wanBytes) {
         let amount = Int128(record.value.scalar ?? 0)
         let isInternal = provider(record.labels[.from]) == provider(record.labels[.to])
         bytes += amount

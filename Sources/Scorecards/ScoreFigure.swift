@@ -17,6 +17,11 @@ package struct ScoreFigure: Equatable, Sendable {
   package var isEverywhere: Bool = false
   /// Whether a downtime of reads or of writes is nearly the same for all requests.
   var affectsAllRequests: Bool = false
+  /// Whether the downtimes of the regions, which are about as long, are at the same time; nil if
+  /// that is not known.
+  var isSimultaneous: Bool?
+  /// Whether this latency has no value because its region gets no answers.
+  package internal(set) var isUnanswered: Bool = false
   /// The number for each run; nil for a run without data.
   package var bySeed: [Int64?] = []
   /// The index of a run that ended during the outage; nil if the outage ended in all runs.

@@ -61,7 +61,10 @@ extension ScoreRow {
     }
     let kind = $0.figure.affectsAllRequests ? nil : $0.figure.filter[.operation]
     let operation = $0.figure.metric == .apiDowntime ? "API write" : kind ?? "request"
-    let place = $0.figure.isEverywhere ? " in any region" : $0.place
+    let everywhere = $0.figure.isSimultaneous.map {
+      $0 ? " in any region" : " in each region, at different times"
+    }
+    let place = $0.figure.isEverywhere ? everywhere ?? " in each region" : $0.place
     return "no \(operation) succeeds for \($0.value)\(place)"
   }
   package static let regionsDown: ScoreRow = ScoreRow(
@@ -73,11 +76,11 @@ extension ScoreRow {
     "time in which nothing can be deployed", harm: .aboveZero
   ) { "nothing can be deployed for \($0.value)" }
   package static let deployPartlyBlocked: ScoreRow = ScoreRow(
-    "deployPartlyBlocked", .nanoseconds, "a cluster cannot deploy, total",
-    "time in which some cluster cannot deploy",
+    "deployPartlyBlocked", .nanoseconds, "cluster or region cannot deploy",
+    "time in which some cluster or region cannot deploy",
     harm: Harm { value, _, card in value > card[.deployBlocked]?.value ?? 0 },
     traits: [.minor]
-  ) { "\($0.scope.owner ?? "at least one cluster") cannot deploy for \($0.value)" }
+  ) { "\($0.scope.owner ?? "at least one cluster or region") cannot deploy for \($0.value)" }
   package static let stepsFailed: ScoreRow = ScoreRow(
     "stepsFailed", .count, "operator steps failed", "number of failed operator steps",
     harm: Harm { value, _, card in value > 0 && !card.hasUnfinishedRollout }

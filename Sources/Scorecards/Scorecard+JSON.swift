@@ -8,7 +8,8 @@ extension Scorecard {
   package static var codec: JSONCodec<Scorecard> {
     let status =
       "measured; notSimulated; unbounded, as for a rollout that did not finish; unknown, for a "
-      + "data loss; or notRecovered, for an outage that had not ended with the run, whose value is "
+      + "data loss; noAnswer, for the latency of a region that gets no answers; "
+      + "or notRecovered, for an outage that had not ended with the run, whose value is "
       + "a lower bound."
     let text = JSONCodec<String?>.nullable(.string)
     let cells = JSONCodec<[Cell]>.list(
@@ -19,6 +20,7 @@ extension Scorecard {
         },
         .computed("status", .string.described(status)) {
           guard let figure = $0.figure else { return "notSimulated" }
+          if figure.isUnanswered { return "noAnswer" }
           if figure.value == nil, $0.row == .dataLoss { return "unknown" }
           return figure.value == nil
             ? "unbounded" : figure.isUnrecovered ? "notRecovered" : "measured"

@@ -52,7 +52,7 @@ extension Scorecard {
   /// Returns the weighted figure of `row`; see `ScoreRow.weights`. A second figure of a failure is
   /// never more severe than its main one.
   package func severity(of row: ScoreRow) -> Double {
-    guard let figure = self[row], figure.value != 0,
+    guard let figure = self[row], figure.value != 0, !figure.isUnanswered,
       let weight = ScoreRow.weights.first(where: { $0.row == row })?.weight
     else { return 0 }
     let size = weight * Self.extent(of: figure, in: row.unit)

@@ -56,7 +56,8 @@ package struct Scorecard: Sendable {
   /// Returns whether users or operators were harmed in `row`.
   package func showsHarm(_ row: ScoreRow) -> Bool {
     guard let figure = self[row], let harm = row.declaration.harm else { return false }
-    guard let value = figure.value else { return true }
+    // The harm of a region without answers is its downtime.
+    guard let value = figure.value else { return !figure.isUnanswered }
     return harm.applies(value, row.baseline.flatMap { self[$0]?.value } ?? 0, self)
   }
 }

@@ -16,7 +16,7 @@ struct RandomDesign {
   /// The length of the run in seconds.
   let duration: Int
   let faults: [String]
-  private let design: String
+  private var design: String
 
   private static let regions: [String] = ["aws:us-east-1", "aws:us-west-2", "aws:eu-west-1"]
 
@@ -41,6 +41,15 @@ struct RandomDesign {
         let kind = kinds.remove(at: draws.int(in: 0...kinds.count - 1))
         return "{ at: \(10 + 4 * index)s, \(draws.oneIn(4) ? "" : "for: \(length)s, ")\(kind) }"
       }
+  }
+
+  var isKubernetes: Bool { design.contains("kubernetes") }
+
+  /// Returns another random design with the same faults.
+  func rival(_ draws: inout Draws) -> RandomDesign {
+    var rival = self
+    rival.design = isKubernetes ? Self.kubernetes(&draws) : Self.etcd(&draws)
+    return rival
   }
 
   var text: String {

@@ -106,6 +106,10 @@ struct ResultDocument {
       .stored("digest", \.scenarioDigest, .digest),
       .stored("document", \.document, .string.described("The scenario file as it was read.")),
       .stored("load", \.loadSignature, .string.described(load)),
+      .stored(
+        "faultSignature", \.faultSignature,
+        JSONCodec<String?>.nullable(.string).described("A canonical description of the faults."),
+        .optional),
       .stored("regions", \.regions, .list(.string)),
       .stored("clusters", \.clusters, .list(.savedObject)),
       .stored("roundTripsNs", \.roundTrips, .list(.list(.amount))),

@@ -112,6 +112,21 @@ extension SeedResult: ResultFileObject {
       .stored("untested", \.untested, .list(.string).described(untested), .tolerated),
       .stored("measuredFromNs", \.measuredFrom, measuredFrom, .optional),
       .stored("disturbedNs", \.disturbances, disturbances, .optional),
+      .stored(
+        "downtimes", \.downtimes,
+        JSONCodec<[Downtime]>.list(.savedObject).described(
+          "The periods in which clients are down."),
+        .optional),
+    ]
+  }
+}
+
+extension Downtime: ResultFileObject {
+  static var initial: Self { Self(metric: .unserved, labels: .none, periods: []) }
+  static var fields: [JSONField<Self>] {
+    [
+      .stored("metric", \.metric, .enumeration("metric")), .stored("labels", \.labels, .labels),
+      .stored("periodsNs", \.periods, .list(.window)),
     ]
   }
 }

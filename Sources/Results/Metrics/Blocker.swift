@@ -17,6 +17,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case manager, scheduler
 
   case partition, packetLoss, linkDelay
+  /// The cluster works, but the running nodes of a region reach no API server that has a quorum.
+  case regionCutOff
 
   /// The hub of a federation, a member's agent or a GitOps controller does not run.
   case hub, agent, gitOpsController

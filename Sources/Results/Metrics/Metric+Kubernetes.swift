@@ -135,7 +135,9 @@ extension Metric {
   public static let deployPartlyBlocked: Metric = Metric(
     .scalar, "kubernetes.deploy.partlyBlocked", "time with a frozen cluster", .duration, .lower, [],
     needs: [.kubernetes],
-    meaning: "Time in which a new change could not reach at least one cluster, in whole seconds.")
+    meaning:
+      "Time in which a new change could not reach at least one cluster, or the running nodes "
+      + "of one of a cluster's regions, in whole seconds.")
   public static let blastRadius: Metric = Metric(
     .scalar, "kubernetes.deploy.blastRadius", "blast radius", .ratio, .lower, [.kind],
     aliases: ["blastRadius"], needs: [.kubernetes], aggregation: .maximum,

@@ -4,15 +4,16 @@ import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimTopologies
 
-/// The options with which `run` and `compare` describe a cluster, and the loss of one of its
-/// regions, without a scenario file.
+/// The options with which commands describe a cluster, and the loss of one of its regions, without
+/// a scenario file.
 struct WhatIfOptions: Sendable {
   typealias Counts = [(region: String, count: Int)]
 
   static let members = ValueOption<Counts>(
     "--members <list>",
     "Simulate an etcd cluster with members in these cloud regions instead of a file, such as "
-      + "'us-east-1=2,eu-west-1'. The first region leads."
+      + "'us-east-1=2,eu-west-1'. The first region leads. In 'compare' without --vary, each "
+      + "--members is one design."
   ) { text throws(BadValue) in try counts(text, upTo: 51) }
   static let users = ValueOption<Counts>(
     "--users <list>",
@@ -44,12 +45,14 @@ struct WhatIfOptions: Sendable {
     members.spec, users.spec, nodes.spec, lose.spec, length.spec,
   ]
 
-  /// The scenario of `--members`.
-  private(set) var source: ScenarioSource?
+  /// The scenarios of `--members`: one for each list if they are designs, or else one for all.
+  private(set) var sources: [ScenarioSource] = []
+  /// A remark for the user if several lists have been joined.
+  private var remark: String?
   /// The `--set` overrides that `--lose` stands for.
   private(set) var overrides: [String] = []
 
-  init(_ parsed: ParsedArguments) throws(UsageError) {
+  init(_ parsed: ParsedArguments, isEachListADesign: Bool = false) throws(UsageError) {
     let (users, nodes) = (try parsed.joined(Self.users), try parsed.last(Self.nodes))
     let (lost, length) = (try parsed.joined(Self.lose), try parsed.last(Self.length))
     if lost == nil, length != nil { throw parsed.error("'--for' needs '--lose'.") }
@@ -67,33 +70,56 @@ struct WhatIfOptions: Sendable {
     guard parsed.positional.isEmpty else {
       throw parsed.error("Give either a scenario or '--members', not both.")
     }
-    var scenario = Self.scenario(members: members, users: users, nodes: nodes)
-    if let lost {
-      let regions = scenario["regions"]?.elements?.compactMap(\.string) ?? []
-      var names: [String] = []
-      for name in lost {
+    let lists = try parsed.all(Self.members)
+    let workers: Counts = (nodes?.members ?? []).map { ($0.key, 0) }
+    let regions = Self.regions(of: members + workers + (users ?? []))
+    let names = try lost.map { names throws(UsageError) in
+      try names.map { name throws(UsageError) in
         guard let region = try? Self.region(named: name), regions.contains(region) else {
-          let choices = BadValue(name, noneOf: regions)
-          throw parsed.invalid(name, for: Self.lose.spec, because: choices)
+          throw parsed.invalid(name, for: Self.lose.spec, because: BadValue(name, noneOf: regions))
         }
-        names.append(region)
+        return region
       }
-      scenario = scenario.without("duration") + Self.loss(of: names, for: length)
     }
-    source = ScenarioSource(named: "what-if", text: scenario.text(.document))
+    // All designs have the same regions and the same users.
+    let areDesigns = isEachListADesign && lists.count > 1
+    let clients = users ?? (areDesigns ? Self.regions(of: members).map { ($0, 1) } : nil)
+    sources = (areDesigns ? lists : [members]).map { list in
+      var scenario = Self.scenario(regions: regions, members: list, users: clients, nodes: nodes)
+      if let names { scenario = scenario.without("duration") + Self.loss(of: names, for: length) }
+      let name = list.map { $0.region + ($0.count > 1 ? "=\($0.count)" : "") }.joined(
+        separator: ",")
+      return ScenarioSource(
+        named: areDesigns ? name.withoutProviders : "what-if", text: scenario.text(.document))
+    }
+    guard lists.count > 1, !areDesigns else { return }
+    remark =
+      "the \(lists.count) lists of --members are joined into one cluster of "
+      + "\(members.reduce(0) { $0 + $1.count }) members; to compare them, use 'fedsim compare' "
+      + "without --vary"
   }
 
-  private static func scenario(members: Counts, users: Counts?, nodes: JSONNode?) -> JSONNode {
-    let workers: Counts = (nodes?.members ?? []).map { ($0.key, 0) }
-    let regions = node(members + workers + (users ?? [])).members?.map(\.key) ?? []
+  /// Prints the remark on joined lists, if there is one.
+  func explain(in context: CommandContext) {
+    if let remark { context.note(remark) }
+  }
+
+  /// Returns the regions of `counts`, each once.
+  private static func regions(of counts: Counts) -> [String] {
+    node(counts).members?.map(\.key) ?? []
+  }
+
+  private static func scenario(regions: [String], members: Counts, users: Counts?, nodes: JSONNode?)
+    -> JSONNode
+  {
     let head: JSONNode = ["format": .string(ScenarioSchema.format), "regions": .strings(regions)]
     let leader: JSONNode = ["leader": .string(members[0].region)]
     if let nodes {
       let cluster: JSONNode = ["controlPlane": node(members), "nodes": nodes, "etcd": leader]
-      let remote = users.map { ["users": .strings(node($0).members?.map(\.key) ?? [])] as JSONNode }
+      let remote = users.map { ["users": .strings(Self.regions(of: $0))] as JSONNode }
       return head + ["kubernetes": cluster + (remote ?? [:])]
     }
-    let clients = users ?? (node(members).members ?? []).map { ($0.key, 1) }
+    let clients = users ?? Self.regions(of: members).map { ($0, 1) }
     let loads = (node(clients).members ?? []).map { entry -> JSONNode in
       [
         "name": .string(entry.key.replacing(":", with: "-")), "from": .string(entry.key),
@@ -147,4 +173,9 @@ struct WhatIfOptions: Sendable {
       ownSites: "start from 'fedsim new own-network'"
     ).name
   }
+}
+
+extension String {
+  /// This name of a design without the providers of its regions, such as "aws:".
+  var withoutProviders: String { replacing(/\b(aws|gcp|azure|ibm):/, with: "") }
 }

@@ -10,8 +10,8 @@ struct CompareCommand: Subcommand {
     name: "compare", purpose: .start,
     summary: "Compare scenarios or saved results.",
     overview:
-      "Compare two to four scenarios or saved results, or one scenario with several values of a "
-      + "setting. The first one is the baseline.",
+      "Compare two to four scenarios or saved results, several lists of --members, or one "
+      + "scenario with several values of a setting. The first one is the baseline.",
     usage: "[<options>] <baseline> <other> ...",
     arguments: [
       .init(
@@ -37,6 +37,7 @@ struct CompareCommand: Subcommand {
       "fedsim new region-outage-federated -o federated.json",
       "fedsim compare stretched.json federated.json --seeds 1..2",
       "fedsim compare stretched.json --vary leader=us-east-1,eu-west-1 --seeds 1..2",
+      "fedsim compare --members us-east-1=3 --members us-east-1,us-east-2,us-west-2",
     ])
 
   static let toolFormats = ToolFormat.severalRuns
@@ -51,13 +52,15 @@ struct CompareCommand: Subcommand {
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     own = try CompareOptions(parsed)
-    whatIf = try WhatIfOptions(parsed)
-    let given = whatIf.source.map { [$0] } ?? parsed.positional.map { ScenarioSource($0) }
+    whatIf = try WhatIfOptions(parsed, isEachListADesign: own.variants.isEmpty)
+    let given = whatIf.sources + parsed.positional.map { ScenarioSource($0) }
     if own.variants.isEmpty {
-      if whatIf.source != nil {
-        throw parsed.error("With '--members', '--vary' must say what to compare.")
+      guard whatIf.sources.isEmpty || (2...4).contains(given.count) else {
+        throw parsed.error(
+          "Give '--members' two to four times, once for each design, or say with '--vary' what to "
+            + "compare.")
       }
-      sources = try Self.sources(parsed, notes: &notes)
+      sources = whatIf.sources.isEmpty ? try Self.sources(parsed, notes: &notes) : given
     } else {
       guard given.count == 1 else { throw parsed.error("'--vary' works with only one scenario.") }
       sources = given
@@ -93,6 +96,7 @@ struct CompareCommand: Subcommand {
     if !context.isShard { try outputs.checkCreatable() }
     try context.checkFormats(shared.exports, scenarios: max(sources.count, own.variants.count))
     for note in notes { context.note(note) }
+    whatIf.explain(in: context)
     if let folder = own.saveFolder, !context.isShard { try OutputFolder(folder).prepare() }
     let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
     let contenders = try baselineFirst(

@@ -108,9 +108,10 @@ package struct RunCommand: Subcommand {
       if let scenarioPath, !mayOverwrite { try OutputFile(scenarioPath).checkAbsent() }
       if let savePath { try SavedResult.checkReplaceable(savePath) }
     }
+    whatIf.explain(in: context)
     let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
     var sources =
-      try ScenarioSource.all(arguments, note: context.note) + [whatIf.source].compactMap(\.self)
+      try ScenarioSource.all(arguments, note: context.note) + whatIf.sources
     let runs = sources.count * (seeds?.seeds.count ?? 1)
     guard runs <= Self.mostRuns else {
       throw CommandFailure(

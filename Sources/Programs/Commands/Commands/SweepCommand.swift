@@ -26,14 +26,17 @@ struct SweepCommand: Subcommand {
       + "the value at which an expectation stops being met.",
     usage: "--vary <path=values> [<options>] <scenario>",
     arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
-    count: 1...1,
+    count: 0...1,
     options: [
-      vary.spec, find.spec, seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
+      vary.spec, find.spec,
+    ] + WhatIfOptions.specs + [
+      seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
       SimulationOptions.html.spec, SimulationOptions.jobs.spec,
     ] + KeepOptions.specs,
     examples: [
       "fedsim sweep builtin:three-regions --vary rtt=20ms,200ms --seeds 1",
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
+      "fedsim sweep --members us-east-1,us-east-2,us-west-2 --vary rtt=1ms,50ms",
     ])
 
   /// The maximum number of runs in a sweep: combinations of values times seeds.
@@ -41,6 +44,7 @@ struct SweepCommand: Subcommand {
 
   static let toolFormats = ToolFormat.severalRuns
 
+  private let whatIf: WhatIfOptions
   private let source: ScenarioSource
   private let variations: [SweepDimension]
   private let rule: String?
@@ -52,11 +56,12 @@ struct SweepCommand: Subcommand {
   private let jobs: Int
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    source = ScenarioSource(parsed.positional[0])
+    whatIf = try WhatIfOptions(parsed)
+    source = whatIf.sources.first ?? ScenarioSource(parsed.positional[0])
     variations = try parsed.all(Self.vary)
     rule = try parsed.last(Self.find)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
-    overrides = try parsed.all(SharedOptions.set)
+    overrides = try whatIf.overrides + parsed.all(SharedOptions.set)
     metrics = try parsed.joined(CompareOptions.metric)
     pagePath = try parsed.last(SimulationOptions.html)
     outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
@@ -89,6 +94,7 @@ struct SweepCommand: Subcommand {
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     if !context.isShard { try outputs.checkCreatable() }
+    whatIf.explain(in: context)
     let reader = SweepPlanBuilder(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
       variations: variations, rule: rule, metrics: metrics ?? [], context: context)

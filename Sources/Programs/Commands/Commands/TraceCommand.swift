@@ -76,6 +76,7 @@ package struct TraceCommand: Subcommand {
   package let until: Int64?
   package let seed: UInt64?
   package let overrides: [String]
+  private let whatIf: WhatIfOptions
   private let subject: TraceSubject
   private let time: SimDuration?
   private let regionName: String?
@@ -84,8 +85,8 @@ package struct TraceCommand: Subcommand {
   private let outputs: OutputPlan
 
   package init(_ parsed: ParsedArguments) throws(UsageError) {
-    let whatIf = try WhatIfOptions(parsed)
-    source = whatIf.source ?? ScenarioSource(parsed.positional[0])
+    whatIf = try WhatIfOptions(parsed)
+    source = whatIf.sources.first ?? ScenarioSource(parsed.positional[0])
     overrides = try whatIf.overrides + parsed.all(SharedOptions.set)
     (form, until) = (try parsed.last(Self.to), try parsed.last(Self.until))
     let subject = try parsed.last(Self.follow)
@@ -108,6 +109,7 @@ package struct TraceCommand: Subcommand {
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
+    whatIf.explain(in: context)
     guard form == nil else { return context.handOver() }
     let plan = try source.plan(overrides: overrides, in: context)
     var query = TraceQuery(subject: subject)

@@ -80,16 +80,13 @@ struct Contender: Sendable {
     let bytes = try source.bytes(in: loader.context.terminal)
     var (found, shown): ([Contender], [Diagnostic]) = ([], [])
     for settings in variants {
-      var result = source.read(
-        bytes, overrides: loader.overrides + settings.map { "\($0.path)=\($0.value)" })
+      var result = loader.read(source, bytes, varying: settings.map { "\($0.path)=\($0.value)" })
       if result.plan != nil { result.diagnostics.removeAll(where: shown.contains) }
       shown += result.diagnostics
       guard var plan = loader.show(result, of: source) else { throw CommandFailure(.badInput) }
       // The name is also that of a file for --save.
       plan.name = settings.map { "\($0.path.split(separator: ".").last ?? "")=\($0.value)" }
-        .joined(separator: ",").replacing("/", with: "-per-").replacing(
-          /\b(aws|gcp|azure|ibm):/, with: ""
-        ).filter { $0 != "\"" }
+        .joined(separator: ",").replacing("/", with: "-per-").withoutProviders.filter { $0 != "\"" }
       found.append(Contender(argument: plan.name, origin: .scenario(plan)))
     }
     return found.withDistinctNames(\.name)

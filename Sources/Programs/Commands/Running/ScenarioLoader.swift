@@ -29,6 +29,20 @@ struct ScenarioLoader {
     return plans.withDistinctNames(\.name)
   }
 
+  /// Reads `source` with the `settings` of one point of `--vary`. Such a value is deliberate, so a
+  /// round trip that is faster than light is not taken for a typing error.
+  func read(_ source: ScenarioSource, _ bytes: [UInt8], varying settings: [String]) -> ReadResult {
+    var result = source.read(bytes, overrides: overrides + settings)
+    let doubts = result.diagnostics.filter {
+      $0.code == .fasterThanLight && $0.place.file == "--set" && $0.place.line > overrides.count
+    }
+    result.diagnostics.removeAll(where: doubts.contains)
+    result.plan?.warnings.removeAll { warning in
+      doubts.contains { warning.text.contains($0.message) }
+    }
+    return result
+  }
+
   /// A warning with all that it has to say.
   /// It has no position if options have generated the text.
   private func line(_ found: Diagnostic, of source: ScenarioSource) -> String {

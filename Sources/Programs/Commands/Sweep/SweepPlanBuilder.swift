@@ -38,7 +38,7 @@ struct SweepPlanBuilder {
     var found: [Variant] = []
     for values in values {
       let settings = zip(variations, values).map { $0.overrideText(for: $1) }
-      var result = source.read(bytes, overrides: overrides + settings)
+      var result = loader.read(source, bytes, varying: settings)
       let isValid = result.plan != nil
       // Print each kind of warning only once.
       if isValid { result.diagnostics.removeAll { !warns || !seen.insert($0.code).inserted } }

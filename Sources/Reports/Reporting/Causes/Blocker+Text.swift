@@ -66,6 +66,8 @@ extension Blocker {
     case .manager: ("new manager", "the wait for a new controller manager\(place)", nil)
     case .scheduler: ("new scheduler", "the wait for a new scheduler\(place)", nil)
     case .partition: ("partition", "the partition", "faults.for")
+    case .regionCutOff:
+      ("region cut off", "a partition between a region's nodes and the control plane", "faults.for")
     case .packetLoss: ("packet loss", "packet loss between regions", "faults.loss")
     case .linkDelay: ("link delay", "the delay that the fault adds to a link", "faults.rtt")
     case .hub: ("hub down", "the outage of the federation's hub", nil)

@@ -78,7 +78,8 @@ extension MeasuredCauses {
 
   /// Returns the parts of the time without deployments, which the metric `parts` has by cause.
   func blockedDeployments(_ row: ScoreRow, _ figure: ScoreFigure, parts: Metric) -> Breakdown? {
-    let subject = row == .deployBlocked ? "nothing can be deployed" : "a cluster cannot deploy"
+    let subject =
+      row == .deployBlocked ? "nothing can be deployed" : "a cluster or region cannot deploy"
     return time(row, "\(subject) for", figure, parts: parts) { labels, time in
       labels[.kind].flatMap(Blocker.init)?.part(time, cluster: labels[.cluster], in: outcome)
     }

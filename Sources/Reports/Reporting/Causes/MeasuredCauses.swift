@@ -39,6 +39,7 @@ struct MeasuredCauses {
 
   /// Returns the words that give the main cause of `row`; nil if no cause was measured.
   func reason(for row: ScoreRow) -> Reason? {
+    if card[row]?.isUnanswered == true { return nil }
     if card[row]?.value == nil { return row == .dataLoss ? nil : events.unfinishedRollout }
     if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),
       Overload(ofRequestsIn: outcome) != nil

@@ -66,7 +66,9 @@ struct StoryChart {
 
   /// Returns the longest lag of each receiving region, the worst first.
   private static func lags(in run: SeedResult) -> [SeriesRecord] {
-    run.series.filter { $0.metric == .syncLag }.sorted { $0.highest > $1.highest }
+    run.series.filter { $0.metric == .syncLag }.map(\.asAgeOfBacklog).sorted {
+      $0.highest > $1.highest
+    }
   }
 
   /// Returns the share of successes of each region that has failures, the worst first.
@@ -81,10 +83,12 @@ struct StoryChart {
         share.values = zip(series.values, failed).map {
           $0 ?? 0 > 0 ? 1_000_000 - partsPerMillion($1 ?? 0, of: $0 ?? 0) : nil
         }
-        return share
+        return share.withoutSuccess(during: run.downPeriods(of: .apiDowntime, series.labels))
       }
     } else if !ofCalls || all.isEmpty && commands.isEmpty {
-      all = run.series.filter { $0.metric == .okRatio }
+      let regions = run.records(of: .unserved).compactMap { $0.labels[.region] }.distinct
+      let places = [Labels.none] + (regions.count > 1 ? regions.map { Labels(.region, $0) } : [])
+      all = places.compactMap { run.chartedSeries(of: .okRatio, .value, $0) }
     }
     // A lone region needs no name.
     if all.count == 1 { all[0].labels = .none }
@@ -96,16 +100,7 @@ struct StoryChart {
     }
     let failing = all.filter { failures($0) > 0 }.sorted { failures($0) > failures($1) }
     // A run without failures records no share.
-    return failing.isEmpty ? [level(1_000_000, in: run)].compactMap(\.self) : failing
-  }
-
-  /// Returns a constant series with the steps of `run`.
-  private static func level(_ value: Int64, in run: SeedResult) -> SeriesRecord? {
-    run.series.first.map {
-      SeriesRecord(
-        metric: $0.metric, labels: .none, statistic: .value, step: $0.step,
-        values: $0.values.map { _ in value })
-    }
+    return failing.isEmpty ? [run.fullShare()].compactMap(\.self) : failing
   }
 
   /// Returns the share of the pods that run; nil if the run has no pods.
@@ -113,7 +108,7 @@ struct StoryChart {
     if let capacity = run.lowestCapacity { return capacity }
     guard let total = run.number(.podsTotal), total > 0 else { return nil }
     guard var stopped = run.stoppedPods else {
-      return run.number(.podsStopped) == 0 ? level(1_000_000, in: run) : nil
+      return run.number(.podsStopped) == 0 ? run.fullShare() : nil
     }
     stopped.values = stopped.values.map { max(0, 1_000_000 - partsPerMillion($0 ?? 0, of: total)) }
     return stopped
@@ -155,8 +150,7 @@ struct StoryChart {
 
   /// One run for each different set of faults, with the title of its lanes.
   private var faultRuns: [(title: String, run: SeedResult)] {
-    let sets = outcomes.map { $0.faults + $0.steps }
-    guard sets.distinct.count > 1 else { return [("faults", runs[0])] }
+    if outcomes.haveSameTimeline { return [("faults", runs[0])] }
     return runs.enumerated().map { ("\(letter($0)) faults", $1) }
   }
 

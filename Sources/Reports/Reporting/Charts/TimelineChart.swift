@@ -82,9 +82,7 @@ struct TimelineChart {
   private func series(_ metric: Metric, _ statistic: Statistic, of source: CurveSource)
     -> SeriesRecord?
   {
-    runs[source.scenario].series.first {
-      $0.metric == metric && $0.statistic == statistic && $0.labels == source.filter
-    }
+    runs[source.scenario].chartedSeries(of: metric, statistic, source.filter)
   }
 
   /// Returns one plot with both median and p99 if the panel has a single curve source. Otherwise
@@ -146,7 +144,7 @@ struct TimelineChart {
         "% failed", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, source.pen.style
       )
     }
-    let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
+    let isShared = outcomes.haveSameTimeline
     let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> RowBelowPlot in
       let run = runs[source.scenario]
       let name = isShared ? "" : source.name

@@ -105,7 +105,7 @@ struct ComparisonTable {
     if let duration = outcomes.common(\.duration) {
       parts.append("\(Quantity.duration.text(duration)) simulated each")
     }
-    parts += (outcomes.common(\.faults) ?? []).map(\.textWithTimes)
+    if outcomes.haveSameFaults { parts += outcomes[0].faults.map(\.textWithTimes) }
     let digests = outcomes.enumerated().map { "\(letter($0)) \($1.digestText.prefix(12))" }
     return parts.joined(separator: ", ") + ", digests " + digests.joined(separator: " ")
   }

@@ -123,7 +123,7 @@ struct ReplayViewBuilder {
   /// The latency series, over all clients, of the first kind of request that has any.
   private var latencies: [SeriesRecord] {
     (showsEndUsers ? [.call] : RequestKind.allCases).map { kind in
-      run.series.filter { $0.metric == kind.metric && $0.labels == .none }
+      [Statistic.p50, .p99].compactMap { run.chartedSeries(of: kind.metric, $0, .none) }
     }.first { !$0.isEmpty } ?? []
   }
 

@@ -11,10 +11,10 @@ extension Headline {
       .distinct.prefix(
         max(1, limit - 1))
     let unended = harms.filter { row in table.cards.contains { $0.isUnended(row) } }
-    // The latency of normal operation and the cost are the price of a design, so they keep a place.
+    // The usual latency, stale reads and the cost are the price of a design, so they keep a place.
     var rows = differences.filter {
       chosen.contains($0) || unended.contains($0) || $0 == table.leadingLatency
-        || $0 == .cost && !table.isCostOfTraffic
+        || $0 == .staleReads || $0 == .cost && !table.isCostOfTraffic
     }
     let others = harms.filter {
       !differences.contains($0) && $0.declaration.main.map(harms.contains) != true
@@ -159,11 +159,12 @@ extension Headline {
   /// Returns the clause that says which design is best in the `weighty` ones of the rows that
   /// differ.
   private func ranking(_ weighty: [ScoreRow]) -> [String] {
-    let decided = weighty.map { (row: $0, best: table.best(in: $0)) }.filter { !$0.best.isEmpty }
-    guard let first = decided.first else {
-      return isRanked
-        ? [] : ["the designs have different loads or faults, so none is ranked on those figures"]
+    guard isRanked else {
+      let difference = table.isComparable.normal ? "faults" : "loads"
+      return ["the designs have different \(difference), so none is ranked above the others"]
     }
+    let decided = weighty.map { (row: $0, best: table.best(in: $0)) }.filter { !$0.best.isEmpty }
+    guard let first = decided.first else { return [] }
     let word = table.cards.count > 2 ? "best" : "better"
     func subject(_ best: [Int]) -> String {
       best.map(letter).listed + (best.count > 1 ? " do" : " does")

@@ -31,6 +31,9 @@ extension ScoreRow {
   /// counts as zero.
   func texts(ofFigures figures: [ScoreFigure?], as form: TextForm = .cell) -> [String] {
     zip(figures, texts(of: figures.map { $0.map(\.value) ?? 0 }, as: form)).map { figure, text in
+      if figure?.isUnanswered == true {
+        return form == .sentence ? "unbounded (no answer)" : "no answer"
+      }
       guard figure?.isUnrecovered == true, figure?.value != nil else { return text }
       return switch form {
       case .cell where self == .dataLoss: "\(text) and growing"

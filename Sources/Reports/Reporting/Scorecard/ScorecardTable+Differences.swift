@@ -62,8 +62,8 @@ extension ScorecardTable {
     case .healthyNotReady, .healthyEvicted:
       return isClearlyWorse(in: .deployBlocked, atLeast: 60_000_000_000)
     case .cost where !isCostOfTraffic: return false
-    // Traffic is that of the whole run, and the other rows of normal operation end at a fault.
-    case .traffic, .cost, .writeMedianAfter: break
+    case .writeMedianAfter: break
+    // The rows of normal operation end at a fault.
     default: guard row.isNormal, !isDisturbed else { return false }
     }
     return [.callsFailed, .requestsFailed].contains { isClearlyWorse(in: $0, atLeast: 50_000) }
@@ -104,12 +104,13 @@ extension ScorecardTable {
 
   /// Returns whether the difference in `row` counts against that in the most serious row, `first`.
   /// The usual latency and the cost are paid all the time, so they count against any harm if they
-  /// differ by half.
+  /// differ by half. Stale reads then count against any gain, because they are a weaker guarantee.
   private func isWeighty(_ row: ScoreRow, beside first: ScoreRow) -> Bool {
     if row == first || gap(in: row) >= gap(in: first) * Self.leastTradeOff {
       return true
     }
-    guard !first.isNormal, [leadingLatency, .callMedian, .cost].contains(row),
+    guard
+      row == .staleReads || !first.isNormal && [leadingLatency, .callMedian, .cost].contains(row),
       let values = cards.compactMap({ $0[row]?.value }).range
     else { return false }
     return values.upperBound / 3 >= values.lowerBound / 2

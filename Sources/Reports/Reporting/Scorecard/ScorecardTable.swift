@@ -202,7 +202,7 @@ extension ScorecardTable {
     provider = outcomes.flatMap(\.regions).commonProvider
     failureTitle = outcomes.contains(where: \.isDisturbed) ? "From the fault on" : "Failures"
     let hasSameLoad = outcomes.common(\.loadSignature) != nil
-    isComparable = (hasSameLoad, hasSameLoad && outcomes.common(\.faults) != nil)
+    isComparable = (hasSameLoad, hasSameLoad && outcomes.haveSameFaults)
     isCostOfTraffic = !pricesMachines
     isDisturbed = outcomes.contains(where: \.isDisturbed)
   }

@@ -32,6 +32,12 @@ struct Statement {
   func clause(about row: ScoreRow) -> String {
     if row == .callDowntime, let outage = card.mainCallOutage { return clause(about: outage) }
     guard let figure = card[row] else { preconditionFailure("\(row) has no figure") }
+    if figure.isUnanswered {
+      let place = figure.region.map {
+        figure.isEverywhere ? " in every region" : " in \(shortName($0))"
+      }
+      return "the \(row.subject) is unbounded\(place ?? ""), because most requests get no answer"
+    }
     guard figure.value != nil else {
       return row == .dataLoss
         ? "the data loss is unknown, because no replica has replaced the lost primary"
@@ -207,6 +213,9 @@ struct Statement {
       // The cluster of a wave's part is the one that is waited for.
       let isOwn = !parts.contains { $0[.kind] == Blocker.earlierWave.rawValue }
       scope.owner = isOwn ? parts.common { $0[.cluster] }?.map(name) : nil
+      if parts.contains(where: { $0[.kind] == Blocker.regionCutOff.rawValue }) {
+        scope.owner = outcome.clusters.count == 1 ? "at least one region" : nil
+      }
     default: break
     }
     return scope

@@ -2,27 +2,27 @@ import FedsimJSON
 import FedsimPlans
 import FedsimResults
 
-/// Turns one object of `expect`, or one `--expect` rule, into a rule.
+/// Turns one object of `expect`, or one `--expect` rule, into rules.
 struct ExpectationDecoder {
   var findings: Findings
   /// The scenario; nil when a rule is read before its scenario.
   let context: ExpectContext?
 
-  /// The rule that `view` writes; nil after a report. `line` and `column` say where it stands.
-  mutating func rule(_ view: ObjectView, line: Int, column: Int) -> ExpectRule? {
+  /// Returns a rule for each limit that `view` writes; none after a report. `line` and `column` say
+  /// where it stands.
+  mutating func rules(_ view: ObjectView, line: Int, column: Int) -> [ExpectRule] {
     let before = findings.errorCount
     let hold = hold(view.node("acrossSeeds"))
-    let rule: ExpectRule?
+    var rules: [ExpectRule]
     if let invariant = view.node("invariant") {
-      rule = invariantRule(view, invariant)
+      rules = [invariantRule(view, invariant)].compactMap(\.self)
     } else {
-      rule = metricRule(view)
+      rules = metricRules(view)
     }
-    guard var rule, findings.errorCount == before else { return nil }
-    rule.hold = hold
-    rule.line = line
-    rule.column = column
-    return rule
+    for index in rules.indices {
+      (rules[index].hold, rules[index].line, rules[index].column) = (hold, line, column)
+    }
+    return findings.errorCount == before ? rules : []
   }
 
   private mutating func invariantRule(_ view: ObjectView, _ node: JSONNode) -> ExpectRule? {
@@ -47,16 +47,16 @@ struct ExpectationDecoder {
     return ExpectRule(subject: .invariant(name))
   }
 
-  private mutating func metricRule(_ view: ObjectView) -> ExpectRule? {
+  private mutating func metricRules(_ view: ObjectView) -> [ExpectRule] {
     guard let node = view.node("metric"), let name = node.string else {
       if view.node["metric"] == nil {
         findings.add(
           .missingKey, "an expectation needs \"metric\" or \"invariant\"",
           at: view.node.span.opening)
       }
-      return nil
+      return []
     }
-    guard let found = metric(name, at: node.span) else { return nil }
+    guard let found = metric(name, at: node.span) else { return [] }
     let statistic = statistic(view, found.metric, tied: found.statistic)
     if let obstacle = context?.obstacle(to: found.metric) {
       findings.add(
@@ -71,12 +71,11 @@ struct ExpectationDecoder {
     }
     let filter = filter(view, found.metric)
     let window = window(view, of: found.metric)
-    guard let statistic, let (comparison, limit) = limit(view, found.metric, statistic) else {
-      return nil
-    }
+    guard let statistic else { return [] }
+    let limits = limits(view, found.metric, statistic)
+    guard !limits.isEmpty else { return [] }
     var rule = ExpectRule(
-      subject: .metric(found.metric, statistic), filter: filter, comparison: comparison,
-      limit: limit, window: window,
+      subject: .metric(found.metric, statistic), filter: filter, window: window,
       minSamples: view.baseUnits("minSamples") ?? (statistic == .count ? 0 : 1),
       versus: view.text("versus"))
     if let other = view.view("against") {
@@ -84,7 +83,10 @@ struct ExpectationDecoder {
       let isRatio = Self.ratios.contains { view.node[$0.0] != nil }
       rule.against?.relation = isRatio ? .ratio : .difference
     }
-    return rule
+    return limits.map { limit in
+      (rule.comparison, rule.limit) = limit
+      return rule
+    }
   }
 
   /// The number that a rule's own is set against; what `view` leaves out is the rule's.
@@ -210,15 +212,16 @@ struct ExpectationDecoder {
     ("ratioAtLeast", .atLeast),
   ]
 
-  private mutating func limit(
+  /// Returns the limit of `view`, or its lower and its upper one; none after a report.
+  private mutating func limits(
     _ view: ObjectView, _ metric: Metric, _ statistic: Statistic
-  ) -> (ExpectRule.Comparison, Int64)? {
+  ) -> [(ExpectRule.Comparison, Int64)] {
     let versus = view.node["versus"]
     if let versus, let against = view.node["against"] {
       findings.add(
         .conflictingKeys, "use either \"versus\" or \"against\", not both", at: against.caret,
         related: [(versus.caret, "\"versus\" is given here")])
-      return nil
+      return []
     }
     let isAgainst = view.node["against"] != nil
     let isRatio = isAgainst && Self.ratios.contains { view.node[$0.0] != nil }
@@ -234,22 +237,47 @@ struct ExpectationDecoder {
           : "\"\(key)\" cannot be used with \"versus\"",
         at: view.caret(key),
         help: versus == nil ? "" : "use a ratio limit, such as \"ratioBelow\": 0.5")
-      return nil
+      return []
     }
     let written = keys.filter { view.node[$0.0] != nil }
-    guard written.count == 1 else {
+    guard !written.isEmpty else {
       let names = alternatives(keys.map { "\"\($0.0)\"" })
       findings.add(
-        written.isEmpty ? .missingKey : .conflictingKeys,
-        written.isEmpty
-          ? "an expectation needs a limit: \(names)" : "an expectation can have only one limit",
-        at: written.isEmpty ? view.node.span.opening : view.caret(written[1].0),
-        help: written.isEmpty ? "" : "write a second expectation")
-      return nil
+        .missingKey, "an expectation needs a limit: \(names)", at: view.node.span.opening)
+      return []
     }
-    guard let node = view.node(written[0].0) else { return nil }
-    if versus != nil || isRatio { return view.baseUnits(written[0].0).map { (written[0].1, $0) } }
-    guard node.string != nil || node.number != nil else { return nil }
+    let lower = written.filter { $0.1 == .above || $0.1 == .atLeast }
+    let isMixed = isRatio && Self.plain.contains { view.node[$0.0] != nil }
+    guard lower.count <= 1, written.count - lower.count <= 1, !isMixed else {
+      findings.add(
+        .conflictingKeys,
+        isMixed
+          ? "an expectation cannot limit both a ratio and a difference"
+          : "an expectation can have only one lower and one upper limit",
+        at: view.caret(written[1].0), help: "write a second expectation")
+      return []
+    }
+    var limits: [(ExpectRule.Comparison, Int64)] = []
+    for (key, comparison) in lower + written.filter({ $0.0 != lower.first?.0 }) {
+      let isQuotient = versus != nil || isRatio
+      guard let value = isQuotient ? view.baseUnits(key) : limit(view.node(key), metric, statistic)
+      else { return [] }
+      if let (other, least) = limits.first,
+        !(other.holds(value, least) && comparison.holds(least, value))
+      {
+        findings.add(
+          .badExpectation, "no value can meet both limits", at: view.caret(key),
+          help: "the lower limit must be below the upper one")
+      }
+      limits.append((comparison, value))
+    }
+    return limits
+  }
+
+  /// Returns the limit that `node` writes, in the unit of `metric`; nil after a report.
+  private mutating func limit(_ node: JSONNode?, _ metric: Metric, _ statistic: Statistic) -> Int64?
+  {
+    guard let node, node.string != nil || node.number != nil else { return nil }
     // A text is a duration then, each nanosecond of which counts as one.
     let unit = statistic == .count && node.string == nil ? .count : metric.entry.unit
     let type = unit.limitType
@@ -259,7 +287,7 @@ struct ExpectationDecoder {
     guard case .success(let baseUnits)? = type.alternative(for: node)?.baseUnits(node) else {
       return nil
     }
-    return (written[0].1, unit.limit(fromParsedValue: baseUnits))
+    return unit.limit(fromParsedValue: baseUnits)
   }
 
   private mutating func window(_ view: ObjectView, of metric: Metric) -> ExpectRule.Window? {

@@ -37,7 +37,7 @@ public enum ExpectationText {
           duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
       }
       var decoder = ExpectationDecoder(findings: findings, context: context)
-      rule = decoder.rule(ObjectView(node, ScenarioSchema.expectation), line: 0, column: 0)
+      rule = decoder.rules(ObjectView(node, ScenarioSchema.expectation), line: 0, column: 0).first
       findings = decoder.findings
     }
     return ExpectationResult(

@@ -39,7 +39,8 @@ extension ScenarioSchema {
 
   static let expectationKeys: KeyTable<ExpectRule> = KeyTable(
     "expectation", "an expectation",
-    "A condition that is checked after the run: either one limit on a metric, or an invariant.",
+    "A condition that is checked after the run: either a limit on a metric, or an invariant. A "
+      + "lower and an upper limit together give a range, and are reported as two expectations.",
     [
       Key.manual(
         "metric", .reference("a metric"),

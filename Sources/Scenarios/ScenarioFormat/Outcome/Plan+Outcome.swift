@@ -13,6 +13,7 @@ extension Plan {
     outcome.scenarioDigest = scenarioDigest
     outcome.document = document
     outcome.loadSignature = loadSignature
+    outcome.faultSignature = faultSignature
     outcome.duration = duration.nanoseconds
     outcome.warmup = warmup.nanoseconds
     outcome.regions = regions.map(\.name)

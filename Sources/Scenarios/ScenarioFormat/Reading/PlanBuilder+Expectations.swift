@@ -17,9 +17,9 @@ extension PlanBuilder {
     for view in root.views("expect") {
       let (line, column) = view.node.span.origin == .file ? locate(view.node.span) : (0, 0)
       var decoder = ExpectationDecoder(findings: findings, context: context)
-      let rule = decoder.rule(view, line: line, column: column)
+      let rules = decoder.rules(view, line: line, column: column)
       findings = decoder.findings
-      if let rule {
+      for rule in rules {
         plan.rules.append(read(ScenarioSchema.expectationKeys, from: view, onto: rule))
       }
     }

@@ -5,7 +5,8 @@ import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// Measures once a second which clusters a new change could reach, and which run a bad version.
+/// Measures once a second which clusters and regions a new change could reach, and which clusters
+/// run a bad version.
 struct DeliveryMeter: Sendable {
   private struct BlockedTime: Sendable {
     /// The total, and the length of the period in progress, in nanoseconds.
@@ -26,7 +27,7 @@ struct DeliveryMeter: Sendable {
   private var targets: [(cluster: ClusterID, index: Int?, weight: Int)] = []
   /// Whether changes go through a hub.
   private let hasHub: Bool
-  /// The time in which no cluster, and in which not every cluster, could be reached.
+  /// The time in which no cluster, and in which not every cluster and region, could be reached.
   private var whole: BlockedTime = BlockedTime()
   private var partly: BlockedTime = BlockedTime()
   /// The clusters that were lost as a whole, and have not been able to deploy since.
@@ -66,6 +67,7 @@ struct DeliveryMeter: Sendable {
     var closed = ClusterSet()
     var found: [(cluster: ClusterID, blocker: Blocker)] = []
     var defective = 0
+    var partlyCutOff: ClusterID?
     for (cluster, index, weight) in targets {
       var blocker = hasHub ? context.federation?.deliveryBlocker(of: cluster, context.engine) : nil
       var isDefective = context.federation?.pods.members.contains { $0[cluster].defect != nil }
@@ -75,6 +77,11 @@ struct DeliveryMeter: Sendable {
           ?? gitOps?.deliveryBlocker(of: index, clusters, context.engine)
         if blocker != nil, lost.contains(cluster) || clusters[index].isWhollyDown(context.engine) {
           blocker = .clusterLost
+        }
+        if blocker == nil, context.engine.disruptions.activeCount > 0,
+          case (let running, let cutOff) = clusters[index].regionCounts(context.engine), cutOff > 0
+        {
+          if cutOff == running { blocker = .regionCutOff } else { partlyCutOff = cluster }
         }
         isDefective = clusters[index].model.hasDefectiveDeployment
       }
@@ -95,10 +102,17 @@ struct DeliveryMeter: Sendable {
     let cause = main.map {
       context.engine.plan.labels(cluster: $0.cluster, kind: $0.blocker.rawValue)
     }
-    partly.record(cause)
+    var partialCause = cause
+    if let partlyCutOff, main?.blocker ?? .clusterLost == .clusterLost {
+      partialCause = context.engine.plan.labels(
+        cluster: partlyCutOff, kind: Blocker.regionCutOff.rawValue)
+    }
+    partly.record(partialCause)
     whole.record(blocked.count == targets.count ? cause : nil)
+    if let partialCause {
+      context.engine.emit(.count(.deployPartlyBlockedBy, partialCause, 1_000_000_000))
+    }
     guard let first = main, let labels = cause else { return [] }
-    context.engine.emit(.count(.deployPartlyBlockedBy, labels, 1_000_000_000))
     if whole.current > 0 { context.engine.emit(.count(.deployBlockedBy, labels, 1_000_000_000)) }
     return blocked.map { target in
       (target.index, (found.first { $0.cluster == target.cluster } ?? first).blocker)

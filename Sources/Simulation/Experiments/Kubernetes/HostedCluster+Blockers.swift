@@ -54,7 +54,7 @@ extension HostedCluster {
     if context.engine.plan.kubernetesServices.contains(where: {
       $0.replication == .primary || $0.replication == .lock
     }) {
-      context.endpoints.setAPIAccess(apiAccess(in: state, context.engine), in: index)
+      context.endpoints.setAPIAccess(apiAccess(blocker: blocker, context.engine), in: index)
     }
     let second = context.now.nanoseconds / 1_000_000_000 + Int64(context.engine.seed % 15)
     for service in layout.services.indices {
@@ -97,7 +97,7 @@ extension HostedCluster {
 
   /// Returns whether the pods of each node can write to the API. That needs a ready API server
   /// whose etcd has a quorum, which its readiness alone does not show.
-  private func apiAccess(in state: ControlPlaneState, _ engine: Engine)
+  private func apiAccess(blocker: Blocker?, _ engine: Engine)
     -> [(node: Int, reachesAPI: Bool)]
   {
     let etcd = engine.groups[group]
@@ -109,9 +109,21 @@ extension HostedCluster {
           && etcd.members.contains { engine.reaches($0, from: own) && engine.reachesQuorum($0) }
     }
     let isServed = layout.locations.indices.map {
-      state.blocker?.stopsAPI != true && isReachable(from: $0, through: servers, engine)
+      blocker?.stopsAPI != true && isReachable(from: $0, through: servers, engine)
     }
     return layout.podNodes.map { ($0, isServed[layout.nodes[$0]] && !model.isCutOff($0)) }
+  }
+
+  /// Returns how many regions of a working cluster have running nodes, and in how many of them no
+  /// such node can get a new version from the API.
+  func regionCounts(_ engine: Engine) -> (running: Int, cutOff: Int) {
+    var (running, served): (Set<Int>, Set<Int>) = ([], [])
+    for (node, reachesAPI) in apiAccess(blocker: nil, engine) where !stoppedNodes.contains(node) {
+      let region = layout.locations[layout.nodes[node]].region
+      running.insert(region)
+      if reachesAPI { served.insert(region) }
+    }
+    return (running.count, running.count - served.count)
   }
 
   /// Returns what keeps the cluster from carrying out a change; nil if nothing does.

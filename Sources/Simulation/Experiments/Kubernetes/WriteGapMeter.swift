@@ -12,6 +12,8 @@ struct WriteGapMeter: Sendable {
   private(set) var lastWrite: SimTime?
   /// The seconds since then by the blocker in each, which is nil if the cluster had none.
   private var blockers: TimeByCause<Blocker?> = TimeByCause()
+  /// The gaps that have counted as downtime.
+  private var gaps: [ExpectRule.Window] = []
   private var latestBlocker: Blocker?
   /// How the latest command failed, which stands for the cause while there is no blocker.
   var latestFailure: CommandFailureKind = .unreachable
@@ -26,23 +28,27 @@ struct WriteGapMeter: Sendable {
 
   mutating func recordWrite(at now: SimTime, into records: inout RunRecords) {
     // Slow writes still end at their usual intervals, except for the first.
-    if let lastWrite { recordGap(now - lastWrite, into: &records) }
+    if let lastWrite { recordGap(now - lastWrite, until: now, into: &records) }
     lastWrite = now
     blockers = TimeByCause()
   }
 
   /// Records the gap that is in progress at the `end` of a run that is measured from `start`.
-  func finish(from start: SimTime, to end: SimTime, into records: inout RunRecords) {
+  mutating func finish(from start: SimTime, to end: SimTime, into records: inout RunRecords) {
     let gap = end - (lastWrite ?? start)
+    recordGap(gap, until: end, into: &records)
+    records.addDowntime(.apiDowntime, labels, gaps)
     guard gap > Self.threshold else { return }
-    recordGap(gap, into: &records)
     records.markUnrecovered(.apiDowntime, labels, age: gap)
     records.markStillBlocked(
       .apiDowntimeBy, labels.with(kind: latestBlocker?.rawValue ?? latestFailure.rawValue))
   }
 
-  private func recordGap(_ gap: SimDuration, into records: inout RunRecords) {
+  private mutating func recordGap(
+    _ gap: SimDuration, until end: SimTime, into records: inout RunRecords
+  ) {
     guard gap > Self.threshold else { return }
+    gaps.append(.init(from: (end - gap).nanoseconds, to: end.nanoseconds))
     records.count(.apiDowntime, labels, gap.nanoseconds)
     // The moments before the first sample and after the last belong to the loss of the cluster too.
     let isLost = blockers.parts.contains { $0.cause == .clusterLost }

@@ -107,12 +107,12 @@ struct CallMetrics: Sendable {
   }
 
   /// Adds the metrics of all loads to `records`, and returns their series over time.
-  func finish(_ plan: Plan, into records: inout RunRecords) -> [SeriesRecord] {
+  func finish(at end: SimTime, _ plan: Plan, into records: inout RunRecords) -> [SeriesRecord] {
     for (load, measurements) in zip(plan.loads, loads) {
       guard var own = measurements else { continue }
       let region = plan.labels(region: own.region).pairs
       let labels = Labels(region + [.init(.load, load.name)])
-      let outage = own.meter.finish()
+      let outage = own.meter.finish(hasStopped: load.during.map { .zero + $0.end < end } ?? false)
       records.add(
         labels,
         [

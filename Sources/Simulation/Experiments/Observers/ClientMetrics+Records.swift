@@ -127,6 +127,7 @@ extension ClientMetrics {
     for (kind, meter) in [(nil, found.all), ("read", found.reads), ("write", found.writes)] {
       let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
       records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
+      if kind != nil { records.addDowntime(.unserved, Labels(pairs), meter.gaps) }
       records.markUnrecovered(.unserved, Labels(pairs), age: meter.unrecovered)
       if meter.unrecovered > .zero, let stage = meter.stages.finalStage {
         records.markStillBlocked(.downtimeStage, Labels(pairs).with(kind: stage.rawValue))

@@ -43,6 +43,8 @@ struct ClientMetrics: Sendable {
     /// The cluster that the load used at the start of the run.
     let cluster: ClusterID
     let region: Int
+    /// The time from which the load starts no further operations.
+    let stop: SimTime
     /// The counts by index in `Windows.all`.
     var counts: [Counts]
     /// The latencies by index in `Windows.all`, then in `latencyMetrics`. Those of the whole run
@@ -85,7 +87,9 @@ struct ClientMetrics: Sendable {
     loads = IndexedTable(
       zip(clusters, plan.loads).map { cluster, load in
         LoadMeasurements(
-          cluster: cluster, region: load.region, counts: windows.all.map { _ in Counts() },
+          cluster: cluster, region: load.region,
+          stop: load.during.map { .zero + $0.end } ?? .distantFuture,
+          counts: windows.all.map { _ in Counts() },
           windowLatencies: windows.all.map { _ in PhaseMeasurements().latencies })
       })
     (availability, absences) = (
@@ -113,7 +117,9 @@ struct ClientMetrics: Sendable {
   mutating func recordOffer(_ request: RequestSnapshot, at now: SimTime) {
     let (load, slot) = (request.load, Int(request.id.slot))
     updateCounts(load, at: now) { $0.offered += 1 }
-    outages[loads[load].cluster][loads[load].region].recordOffer(request, at: now)
+    // A lease or a watch goes on after its load has stopped starting new ones.
+    let stop = now < loads[load].stop ? loads[load].stop : .distantFuture
+    outages[loads[load].cluster][loads[load].region].recordOffer(request, at: now, until: stop)
     while offeredIn.count <= slot { offeredIn.append(.normal) }
     offeredIn[slot] = phases.recordOffer(of: load, at: now)
   }

@@ -10,8 +10,6 @@ struct FederationMetrics: Sendable {
   private let regionCount: Int
   /// The replication lag by window, and then by source region * region count + target region.
   private var lag: [[Histogram]]
-  /// The whole run's `lag` as it was when the first fault began; empty until then.
-  private var lagBeforeFaults: [Histogram] = []
   /// The longest lag by target region, and then by the step of time in which the change was made.
   private var longestLag: [[Int64?]]
   private let steps: (length: SimDuration, count: Int)
@@ -49,7 +47,6 @@ struct FederationMetrics: Sendable {
         Int(max(0, acknowledged.nanoseconds) / steps.length.nanoseconds), steps.count - 1)
       longestLag[to][step] = max(longestLag[to][step] ?? 0, duration.nanoseconds)
     case .faultBegan(let fault) where fault != latestFault:
-      if latestFault == nil { lagBeforeFaults = lag[0] }
       latestFault = fault
       record(.struck, at: fault.at)
     case .impact(let kind, let duration, let fault):
@@ -86,6 +83,14 @@ struct FederationMetrics: Sendable {
     }
   }
 
+  /// Adds the lag of the changes that have arrived so far as that of `phase`.
+  func addLagSoFar(_ plan: Plan, as phase: RunPhase, to records: inout RunRecords) {
+    for (pair, histogram) in lag[0].enumerated() {
+      let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
+      records.add(.syncLag, plan.labels(from: from, to: to), histogram, phase: phase)
+    }
+  }
+
   func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(to: &records)
@@ -94,10 +99,6 @@ struct FederationMetrics: Sendable {
         let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
         records.add(.syncLag, plan.labels(from: from, to: to), histogram, window: window)
       }
-    }
-    for (pair, histogram) in lagBeforeFaults.enumerated() {
-      let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
-      records.add(.syncLag, plan.labels(from: from, to: to), histogram, phase: .normal)
     }
     for (region, kind, times) in impacts {
       let name = region.map { plan.regions[$0].name } ?? "-"

@@ -170,12 +170,12 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
   }
 
   /// Judges the remaining calls. If the failures have stopped, the last group is judged as a longer
-  /// run would judge it.
-  mutating func finish() -> Result {
+  /// run would judge it. The outage of a load that `hasStopped` has ended with it.
+  mutating func finish(hasStopped: Bool = false) -> Result {
     close(before: .zero + .seconds(Int64(firstSecond + seconds.count)))
     var last = period
     last.append(group)
-    if period.failed > 0 || misses(failed: group.failed, of: group.calls),
+    if !hasStopped, period.failed > 0 || misses(failed: group.failed, of: group.calls),
       last.after * last.failed < Self.missedFailures * last.spanned
     {
       (period, result.unrecovered) = (last, last.length)

@@ -116,6 +116,7 @@ struct Observers: Sendable {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
     case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
     case .disruptionBegan(let isTemporary):
+      if clients.phases.current == .normal { addMetricsOfNormalOperation(engine) }
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
       hubRollouts?.observer.recordDisruption()
@@ -220,7 +221,7 @@ struct Observers: Sendable {
     federation.addMetrics(context, to: &records)
     clients.addMetrics(until: end, leaderTrouble: clusters.withLeaderTrouble, to: &records)
     let callSeries =
-      (calls?.finish(plan, into: &records) ?? [])
+      (calls?.finish(at: end, plan, into: &records) ?? [])
       + (capacity?.finish(at: end, plan, into: &records) ?? [])
     let attributor = Attributor(context, clients, clusters, watchRoutes: watches.routes)
     var result = SeedResult(
@@ -231,11 +232,26 @@ struct Observers: Sendable {
         + federation.lagSeries(plan), violations: records.violations)
     if plan.federation != nil { result.untested = federation.untestedInvariants }
     if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
+    result.downtimes = records.downtimes
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
     result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)
     result.phasedAttributions = RunPhase.allCases.flatMap { attributor.attributions(in: $0) }
     return result
+  }
+
+  /// Adds the staleness, the lag and the traffic so far as those before the first disruption.
+  private mutating func addMetricsOfNormalOperation(_ engine: Engine) {
+    let (plan, traffic) = (engine.plan, engine.traffic)
+    reads.addStaleness(plan, as: .normal, to: &records)
+    federation.addLagSoFar(plan, as: .normal, to: &records)
+    records.add(.none, [.zoneBytes: traffic.zoneBytes], phase: .normal)
+    for link in traffic.earlierBytes.indices {
+      let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)
+      let bytes = traffic.measured.reduce(0) { $0 + $1[link].bytes }
+      guard bytes > 0 else { continue }
+      records.add(plan.labels(from: from, to: to), [.wanBytes: bytes], phase: .normal)
+    }
   }
 
   /// Adds the traffic between regions, and checks that it accounts for all that the links carried.

@@ -9,6 +9,8 @@ struct OutageMeter: Sendable {
   private var lastSuccess: SimTime
   /// The time of the first offer since the last success; nil if there has been none.
   private var firstOffer: SimTime?
+  /// The time at which all loads that have offered requests so far will have stopped.
+  private var activeUntil: SimTime = .zero
   /// An estimate of the median latency, which moves in small steps.
   private var typicalLatency: SimDuration = .zero
   private(set) var longestGap: SimDuration = .zero
@@ -17,7 +19,7 @@ struct OutageMeter: Sendable {
   /// The length of the outage that was in progress at the end of the run; zero if none was.
   private(set) var unrecovered: SimDuration = .zero
   /// The gaps that counted as outages.
-  private var gaps: [ExpectRule.Window] = []
+  private(set) var gaps: [ExpectRule.Window] = []
   /// The division of `downtime` into stages.
   private(set) var stages: DowntimeTally = DowntimeTally()
   /// The request that was offered last.
@@ -36,7 +38,10 @@ struct OutageMeter: Sendable {
     gaps.reduce(0) { $0 + max(0, min($1.to, window.to) - max($1.from, window.from)) }
   }
 
-  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime) {
+  /// Records a request of a load that stops at `stop`.
+  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime, until stop: SimTime) {
+    if time > activeUntil { endGap(at: time) }
+    activeUntil = max(activeUntil, stop)
     if firstOffer == nil { firstOffer = time }
     newest = request
   }
@@ -47,7 +52,7 @@ struct OutageMeter: Sendable {
 
   /// Attributes the current gap to `wait` from `now` on.
   mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime) {
-    if let gapStart { stages.enter(wait, at: now, gapStart: gapStart) }
+    if let gapStart, now < activeUntil { stages.enter(wait, at: now, gapStart: gapStart) }
   }
 
   mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
@@ -63,12 +68,14 @@ struct OutageMeter: Sendable {
   mutating func finish(at end: SimTime) {
     let before = downtime
     endGap(at: end)
-    unrecovered += downtime - before
+    if activeUntil >= end { unrecovered += downtime - before }
   }
 
-  /// Ends the current gap, if there is one, and counts it as an outage if it is long enough.
+  /// Ends the current gap, if there is one, and counts it as an outage if it is long enough. An
+  /// outage ends with its loads at the latest.
   mutating func endGap(at time: SimTime) {
     guard let gapStart else { return }
+    let time = min(time, activeUntil)
     let gap = time - gapStart
     (longestGap, firstOffer) = (max(longestGap, gap), nil)
     guard gap >= threshold, let member = newest?.member else { return stages.discard() }
@@ -89,9 +96,9 @@ struct RegionOutages: Sendable {
 
   init(from start: SimTime) { meters = Array(repeating: OutageMeter(from: start), count: 3) }
 
-  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime) {
-    meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time)
-    meters[2].recordOffer(request, at: time)
+  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime, until stop: SimTime) {
+    meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time, until: stop)
+    meters[2].recordOffer(request, at: time, until: stop)
   }
 
   mutating func recordFailure(_ id: OperationID, _ operation: Operation) {

@@ -54,10 +54,19 @@ struct ReadMetrics: Sendable {
     regions[region].calls.record(deadFor: deadFor)
   }
 
-  func addMetrics(_ plan: Plan, to records: inout RunRecords) {
+  /// Adds the staleness of the reads so far as that of `phase`, or of the whole run if that is nil.
+  func addStaleness(_ plan: Plan, as phase: RunPhase?, to records: inout RunRecords) {
     for (to, reader) in regions.enumerated() {
       for (from, reads) in reader.reads.enumerated() {
-        records.add(.staleness, plan.labels(from: from, to: to), reads.age)
+        records.add(.staleness, plan.labels(from: from, to: to), reads.age, phase: phase)
+      }
+    }
+  }
+
+  func addMetrics(_ plan: Plan, to records: inout RunRecords) {
+    addStaleness(plan, as: nil, to: &records)
+    for (to, reader) in regions.enumerated() {
+      for (from, reads) in reader.reads.enumerated() {
         records.add(.versionsBehind, plan.labels(from: from, to: to), reads.versions)
       }
       let count = reader.reads.reduce(0) { $0 + $1.age.count }

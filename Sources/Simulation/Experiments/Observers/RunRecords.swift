@@ -16,6 +16,7 @@ struct RunRecords: Sendable {
   private(set) var metrics: [MetricRecord] = []
   private(set) var timeline: [TimelineEvent] = []
   private(set) var violations: [SafetyViolation] = []
+  private(set) var downtimes: [Downtime] = []
   private var counters: [MetricSeriesKey: Int64] = [:]
   private var distributions: [MetricSeriesKey: Histogram] = [:]
 
@@ -31,6 +32,13 @@ struct RunRecords: Sendable {
     guard age > .zero else { return }
     let key = MetricSeriesKey(metric: .unrecovered, labels: labels.with(kind: metric.rawValue))
     counters[key] = max(counters[key] ?? 0, age.nanoseconds)
+  }
+
+  /// Records the `periods` that a metric of downtime has counted, if there are any.
+  mutating func addDowntime(_ metric: Metric, _ labels: Labels, _ periods: [ExpectRule.Window]) {
+    if !periods.isEmpty {
+      downtimes.append(Downtime(metric: metric, labels: labels, periods: periods))
+    }
   }
 
   /// Records which of the `parts` of an outage is in progress when the run ends.
@@ -50,6 +58,7 @@ struct RunRecords: Sendable {
   /// Adds the metrics and violations of `other`, whose series must differ from these.
   mutating func merge(_ other: RunRecords) {
     metrics += other.sortedMetrics() + other.sortedMetrics(ofPhases: true)
+    downtimes += other.downtimes
     for violation in other.violations { addViolation(violation) }
   }
 

@@ -23,6 +23,8 @@ struct OperatorStep: Sendable {
   private(set) var token: UInt32 = 0
   private(set) var isAwaitingResponse: Bool = false
   private var began: SimTime = .zero
+  /// The snapshot that the step restores: the latest one when it began.
+  private var backup: StateSnapshot?
   /// The number of the part of the step that is in progress, and the time at which it began.
   private(set) var stage: Int = 0
   private(set) var stageBegan: SimTime = .zero
@@ -35,21 +37,25 @@ struct OperatorStep: Sendable {
 
   init(index: Int, plan: StepPlan) { (self.index, self.plan) = (index, plan) }
 
-  /// Continues the step. `backup` is the latest snapshot of its cluster, if there is one.
-  mutating func advance(backup: StateSnapshot?, _ system: inout SimulatedSystem) {
+  private mutating func begin(latestBackup: StateSnapshot?, _ system: inout SimulatedSystem) {
     let now = system.engine.now
-    if phase == .waiting {
-      (phase, began, stageBegan) = (.running, now, now)
-      if plan.route == .hub {
-        system.context.federation?.beginRollout(index, &system.context.engine)
-      } else if plan.isRollout {
-        system.notifyClients(of: .rolloutDue(index))
-      } else {
-        system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
-        system.context.federation?.watchLeases(&system.context.engine)
-        emit(.stepStarted, plan.text, &system.engine)
-      }
+    (phase, began, stageBegan) = (.running, now, now)
+    if case .restoreSnapshot = plan.kind { backup = latestBackup }
+    if plan.route == .hub {
+      system.context.federation?.beginRollout(index, &system.context.engine)
+    } else if plan.isRollout {
+      system.notifyClients(of: .rolloutDue(index))
+    } else {
+      system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
+      system.context.federation?.watchLeases(&system.context.engine)
+      emit(.stepStarted, plan.text, &system.engine)
     }
+  }
+
+  /// Continues the step. `latestBackup` is the latest snapshot of its cluster, if there is one.
+  mutating func advance(latestBackup: StateSnapshot?, _ system: inout SimulatedSystem) {
+    let now = system.engine.now
+    if phase == .waiting { begin(latestBackup: latestBackup, &system) }
     if isAwaitingResponse { (isAwaitingResponse, lastError) = (false, .timedOut) }
     if now - began >= plan.patience {
       if case .restart(_, _, _, let change) = plan.kind { abortRestart(change, &system) }

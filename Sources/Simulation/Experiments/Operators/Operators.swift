@@ -67,7 +67,7 @@ struct Operators: Sendable {
       guard steps[index].token == token, steps[index].phase != .ended else { return }
       if !plan.steps[index].isRollout { system.notifyClients(of: .operatorActs) }
       let backup = plan.steps[index].group.flatMap { backups[ClusterID($0)] }
-      steps[index].advance(backup: backup, &system)
+      steps[index].advance(latestBackup: backup, &system)
       scheduleDependentsIfEnded(index, &system.engine)
     case .backup(let cluster):
       scheduleBackup(of: cluster, &system.engine)

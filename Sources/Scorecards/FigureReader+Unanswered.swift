@@ -1,0 +1,143 @@
+import FedsimResults
+import FedsimStatistics
+
+// A latency is that of answered requests. It must not stand for a region that gets no answers, nor
+// for requests that were answered only because a lost quorum returned.
+extension FigureReader {
+  /// The causes of downtime in which no request can be answered, however long its client waits.
+  private static let hopelessCauses: [String] =
+    [DowntimeStage.noQuorum, .unreachable, .pinnedMember].map(\.rawValue)
+    + [Blocker.controlPlaneDown, .partition].map(\.rawValue)
+
+  /// Returns a figure without a value if some region's clients are down for half of `phase`, or get
+  /// no answer at all in a fault. For a tail, a hundredth of it without a quorum is enough.
+  func unanswered(_ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels)
+    -> ScoreFigure?
+  {
+    guard outcome.hasData(metric, filter: filter) else { return nil }
+    let (downtime, operation) = downtimeMetric(for: metric)
+    let lost = lostClusters
+    var places: [Labels] = []
+    for record in outcome.runs.flatMap({ $0.records(of: downtime) })
+    where record.labels[.operation] == operation && !places.contains(record.labels)
+      && record.labels[.region] == region ?? record.labels[.region]
+      && !lost.contains(record.labels[.cluster] ?? "")
+    {
+      places.append(record.labels)
+    }
+    let down = places.filter { place in
+      let clients = Labels(filter.pairs + place.pairs.filter { $0.name != .operation })
+      return outcome.runs.contains { run in
+        isDown(place, for: metric, statistic, in: phase, run)
+          || phase == .fault && hasOnlyFailures(of: metric, clients, run)
+      } && sends(metric, clients)
+    }
+    guard let first = down.first else { return nil }
+    var figure = ScoreFigure(value: nil, metric: metric)
+    (figure.statistic, figure.phase, figure.isUnanswered) = (statistic, phase, true)
+    figure.filter = Labels(filter.pairs + first.pairs.filter { $0.name == .region })
+    let regions = Set(places.map { $0[.region] })
+    guard regions.count > 1 else { return figure }
+    figure.region = first[.region]
+    figure.isEverywhere = Set(down.map { $0[.region] }) == regions
+    return figure
+  }
+
+  /// Returns the metric of the downtime of the requests whose latency is `metric`, and the value of
+  /// its label `operation`.
+  private func downtimeMetric(for metric: Metric) -> (Metric, operation: String?) {
+    switch metric {
+    case .callLatency: (.callDowntime, nil)
+    case .apiWrite, .apiRead: (.apiDowntime, nil)
+    default: (.unserved, Metric.writeLatencies.contains(metric) ? "write" : "read")
+    }
+  }
+
+  /// Returns whether `clients` send requests of `metric`, as far as their answered ones tell.
+  private func sends(_ metric: Metric, _ clients: Labels) -> Bool {
+    let alike = [Metric.writeLatencies, Metric.readLatencies].first { $0.contains(metric) } ?? []
+    return metric == .callLatency || outcome.hasData(metric, filter: clients)
+      || !alike.contains { outcome.hasData($0, filter: clients) }
+  }
+
+  private func isDown(
+    _ place: Labels, for metric: Metric, _ statistic: Statistic, in phase: RunPhase,
+    _ run: SeedResult
+  ) -> Bool {
+    let downtime = downtimeMetric(for: metric).0
+    var time = Double(run.number(downtime, place) ?? 0)
+    guard time > 0 else { return false }
+    if metric == .callLatency { time *= Double(run.number(.callOutageShare, place) ?? 0) / 1e6 }
+    let stages = run.records(of: downtime == .unserved ? .downtimeStage : .apiDowntimeBy).filter {
+      $0.labels.matches(place) && Self.hopelessCauses.contains($0.labels[.kind] ?? "")
+    }
+    let hopeless =
+      metric == .callLatency ? 0 : stages.reduce(0) { $0 + Double($1.value.scalar ?? 0) }
+    // Kubernetes has only the downtime of writes, which can fail while reads succeed.
+    if metric == .apiRead { time = hopeless }
+    let (length, rest) = run.length(of: phase, in: outcome)
+    guard length > 0 else { return false }
+    guard phase == .fault else { return (time - rest) * 2 >= length }
+    return time * 2 >= length || statistic == .p99 && hopeless * 100 >= length
+  }
+
+  /// Returns whether requests of `clients` fail in the fault, and none has a latency.
+  private func hasOnlyFailures(of metric: Metric, _ clients: Labels, _ run: SeedResult) -> Bool {
+    guard metric != .callLatency else { return false }
+    let place = Labels(
+      clients.pairs.filter { $0.name == .region || isKubernetes && $0.name == .cluster })
+    let failures = run.records(of: isKubernetes ? .apiFailed : .operationsFailed, byPhase: true)
+    return failures.contains {
+      $0.phase == .fault && $0.labels.matches(place) && $0.value.scalar ?? 0 > 0
+    } && run.histogram(metric, filter: clients, phase: .fault) == nil
+      && run.histogram(metric, filter: clients, phase: .normal) != nil
+  }
+
+  /// Records whether a downtime that is about as long in all regions is at the same time in them.
+  func markSimultaneous(_ figure: inout ScoreFigure?) {
+    guard let own = figure, own.isEverywhere, let metric = own.metric, let value = own.value,
+      !outcome.runs[own.worstRun].downtimes.isEmpty
+    else { return }
+    let filter = Labels(own.filter.pairs.filter { $0.name != .region })
+    let common = outcome.runs[own.worstRun].downPeriods(of: metric, filter)
+    let time = common.reduce(0) { $0 + Double($1.to) - Double($1.from) }
+    figure?.isSimultaneous = time >= 0.8 * Double(value)
+  }
+}
+
+extension Metric {
+  /// The latencies of the requests to etcd that count as writes, and as reads, in its downtime.
+  package static let writeLatencies: [Metric] = [.writeLatency, .updateLatency, .keepAliveLatency]
+  package static let readLatencies: [Metric] = [
+    .readLatency, .staleReadLatency, .resolveLatency, .callLatency,
+  ]
+}
+
+extension SeedResult {
+  /// Returns the nanoseconds of `phase`, and those of the rest of the measured time. The fault
+  /// phase counts only while a fault or step is in force, if one lasts at all.
+  fileprivate func length(of phase: RunPhase, in outcome: Outcome) -> (Double, rest: Double) {
+    let start = Double(measuredFrom ?? outcome.warmup)
+    let total = Double(endTime) - start
+    let normal = max(0, Double(disturbances.first?.from ?? endTime) - start)
+    let disturbed = disturbances.reduce(0) { $0 + Double($1.to) - Double($1.from) }
+    var (inForce, active, since): (Double, Int, Int64) = (0, 0, 0)
+    for event in timeline {
+      if event.kind == .faultStarted || event.kind == .stepStarted {
+        if active == 0 { since = event.time }
+        active += 1
+      } else if event.kind == .faultEnded || event.kind == .stepEnded, active > 0 {
+        active -= 1
+        if active == 0 { inForce += Double(event.time) - Double(since) }
+      }
+    }
+    if active > 0 { inForce += Double(endTime) - Double(since) }
+    let length =
+      switch phase {
+      case .normal: normal
+      case .fault: inForce > 0 ? inForce : disturbed
+      case .after: total - normal - disturbed
+      }
+    return (length, total - length)
+  }
+}
