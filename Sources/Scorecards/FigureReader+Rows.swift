@@ -147,15 +147,19 @@ extension FigureReader {
     let regions = outcome.labelValues(.region, of: metric).map { Labels([.init(.region, $0)]) }
     guard regions.count > 1 else { return }
     let lost = card.lostClusters
-    card[.regionsDown] = computed(metric) { run in
-      Int64(
-        regions.count { region in
-          run.records(of: metric).contains {
-            $0.labels.matches(region) && $0.value.scalar ?? 0 > 0
-              && !lost.contains($0.labels[.cluster] ?? "")
-          }
-        })
+    func count(_ source: Metric, _ filter: Labels) -> ScoreFigure? {
+      computed(metric) { run in
+        Int64(
+          regions.count { region in
+            run.records(of: source).contains {
+              $0.labels.matches(region) && $0.labels.matches(filter) && $0.value.scalar ?? 0 > 0
+                && !lost.contains($0.labels[.cluster] ?? "")
+            }
+          })
+      }
     }
+    card[.regionsDown] = count(metric, .none)
+    card[.regionsNotRecovered] = count(.unrecovered, Labels.none.with(kind: metric.rawValue))
   }
 
   func readRollouts(into card: inout Scorecard) {

@@ -9,8 +9,8 @@ extension FigureReader {
     [DowntimeStage.noQuorum, .unreachable, .pinnedMember].map(\.rawValue)
     + [Blocker.controlPlaneDown, .partition].map(\.rawValue)
 
-  /// Returns a figure without a value if some region's clients are down for half of `phase`, or get
-  /// no answer at all in a fault. For a tail, a hundredth of it without a quorum is enough.
+  /// Returns a figure without a value if some region's clients are down for half of `phase`, or
+  /// most of their requests fail in a fault. For a p99, a hundredth without a quorum is enough.
   func unanswered(_ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels)
     -> ScoreFigure?
   {
@@ -29,7 +29,7 @@ extension FigureReader {
       let clients = Labels(filter.pairs + place.pairs.filter { $0.name != .operation })
       return outcome.runs.contains { run in
         isDown(place, for: metric, statistic, in: phase, run)
-          || phase == .fault && hasOnlyFailures(of: metric, clients, run)
+          || phase == .fault && failsMostly(metric, place, clients, run)
       } && sends(metric, clients)
     }
     guard let first = down.first else { return nil }
@@ -75,22 +75,36 @@ extension FigureReader {
       metric == .callLatency ? 0 : stages.reduce(0) { $0 + Double($1.value.scalar ?? 0) }
     // Kubernetes has only the downtime of writes, which can fail while reads succeed.
     if metric == .apiRead { time = hopeless }
+    // Slow answers that come in bursts leave many short gaps, and those answers have a latency.
+    let gaps = run.downPeriods(of: downtime, place).map { Double($0.to) - Double($0.from) }
+    if let longest = gaps.max() { time = min(time, max(longest, hopeless)) }
     let (length, rest) = run.length(of: phase, in: outcome)
     guard length > 0 else { return false }
     guard phase == .fault else { return (time - rest) * 2 >= length }
     return time * 2 >= length || statistic == .p99 && hopeless * 100 >= length
   }
 
-  /// Returns whether requests of `clients` fail in the fault, and none has a latency.
-  private func hasOnlyFailures(of metric: Metric, _ clients: Labels, _ run: SeedResult) -> Bool {
+  /// Returns whether most requests of `clients` fail in the fault. The counts cover all operations,
+  /// so those of `metric` must also have downtime at `place`, or no latency at all.
+  private func failsMostly(_ metric: Metric, _ place: Labels, _ clients: Labels, _ run: SeedResult)
+    -> Bool
+  {
     guard metric != .callLatency else { return false }
-    let place = Labels(
-      clients.pairs.filter { $0.name == .region || isKubernetes && $0.name == .cluster })
-    let failures = run.records(of: isKubernetes ? .apiFailed : .operationsFailed, byPhase: true)
-    return failures.contains {
-      $0.phase == .fault && $0.labels.matches(place) && $0.value.scalar ?? 0 > 0
-    } && run.histogram(metric, filter: clients, phase: .fault) == nil
-      && run.histogram(metric, filter: clients, phase: .normal) != nil
+    let origin = Labels(
+      place.pairs.filter { $0.name == .region || isKubernetes && $0.name == .cluster })
+    func count(_ metric: Metric) -> Double {
+      run.records(of: metric, byPhase: true).reduce(0) {
+        $0 + ($1.phase == .fault && $1.labels.matches(origin) ? Double($1.value.scalar ?? 0) : 0)
+      }
+    }
+    let (failed, all) =
+      isKubernetes
+      ? (count(.apiFailed), count(.apiCommands))
+      : (count(.operationsFailed), count(.operationsOffered))
+    guard failed * 2 > all else { return false }
+    return metric != .apiRead && run.number(downtimeMetric(for: metric).0, place) ?? 0 > 0
+      || run.histogram(metric, filter: clients, phase: .fault) == nil
+        && run.histogram(metric, filter: clients, phase: .normal) != nil
   }
 
   /// Records whether a downtime that is about as long in all regions is at the same time in them.

@@ -9,7 +9,7 @@ extension ScoreRow {
     .writeTailInFault, .writeMedianAfter, .watchLongest, .rolloutInFault, .nodesLost,
     .nodesUnmanaged, .healthyNotReady, .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun,
     .headroom, .lostWrites, .dataLossWindow, .lostUpdates, .lagLongest, .drift,
-    .clusterFaultDowntime, .clusterFaultDeployBlocked, .strandedWrites,
+    .clusterFaultDowntime, .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -71,6 +71,10 @@ extension ScoreRow {
     "regionsDown", .count, "regions with downtime", "number of regions with downtime",
     traits: [.essential]
   ) { "\($0.counted("region has", "regions have")) downtime" }
+  package static let regionsNotRecovered: ScoreRow = ScoreRow(
+    "regionsNotRecovered", .count, "regions not recovered", "number of regions that do not recover",
+    traits: [.minor, .shownIfHarmed]
+  ) { "\($0.counted("region does", "regions do")) not recover" }
   package static let deployBlocked: ScoreRow = ScoreRow(
     "deployBlocked", .nanoseconds, "no cluster can deploy, total",
     "time in which nothing can be deployed", harm: .aboveZero

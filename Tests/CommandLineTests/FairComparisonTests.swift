@@ -78,6 +78,19 @@ final class FairComparisonTests: XCTestCase {
     for (other, isSame) in table {
       XCTAssertEqual(try haveSameFaults([designs[0] + disk, designs[1] + other]), isSame, other)
     }
+    let spellings = [
+      ["partition, isolate: us-west-2", "partition, from: [us-east-2, us-east-1], to: us-west-2"],
+      ["us-east-1, us-west-2", "us-west-2, us-east-1"].map {
+        "linkLoss, loss: 5%, between: [\($0)]"
+      },
+      ["us-east-1, us-west-2", "us-west-2, us-east-1"].map {
+        "linkDelay, rtt: 1s, between: [\($0)]"
+      },
+    ]
+    for kinds in spellings {
+      let texts = zip(designs, kinds).map { $0 + "faults: [{ at: 5s, kind: \($1) }]" }
+      XCTAssertTrue(try haveSameFaults(texts), "\(kinds)")
+    }
   }
 
   func testAPartitionCountsAndDifferentFaultsHaveNoOverallWinner() throws {
@@ -93,6 +106,18 @@ final class FairComparisonTests: XCTestCase {
     let different = try verdict([10, 5])
     XCTAssertTrue(
       different.contains("different faults") && !different.contains("Overall"), different)
+  }
+
+  func testOfTwoDesignsThatStayDownTheOneThatLosesFewerRegionsDoesBetter() throws {
+    let rest =
+      Self.load.replacing("aws:us-east-2", with: "everywhere")
+      + "faults: [{ at: 5s, kind: partition, isolate: us-east-1 }]"
+    let outcomes = try [Self.local, Self.stretched].map {
+      try plan(Self.regions + $0 + rest).simulated(seed: 1)
+    }
+    let verdict = ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
+    XCTAssertTrue(verdict.contains("regions that do not recover is 2 in A and 1 in B"), verdict)
+    XCTAssertFalse(verdict.contains("A does better") || verdict.contains("same median"), verdict)
   }
 
   func testSwappingTwoDesignsSwapsTheResult() throws {

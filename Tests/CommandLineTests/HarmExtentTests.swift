@@ -61,6 +61,13 @@ final class HarmExtentTests: XCTestCase {
     XCTAssertNotNil(card[.writeTailInFault]?.value)
   }
 
+  func testSlowAnswersInBurstsHaveALatency() throws {
+    let slow = "faults: [{ at: 5s, for: 20s, kind: slowDisk, target: a, extra: 1200ms }]"
+    let card = try Scorecard(outcome(etcd(members: "a: 1", slow)))
+    XCTAssertGreaterThan(card[.apiDowntime]?.value ?? 0, 10_000_000_000)
+    XCTAssertGreaterThan(card[.writeMedianInFault]?.value ?? 0, 1_200_000_000)
+  }
+
   func testAnOutageEndsWhenItsLoadStops() throws {
     let card = try Scorecard(
       outcome(
@@ -70,6 +77,7 @@ final class HarmExtentTests: XCTestCase {
     let downtime = try XCTUnwrap(card[.apiDowntime])
     XCTAssertFalse(downtime.isUnrecovered)
     XCTAssertEqual(Double(downtime.value ?? 0), 5e9, accuracy: 0.6e9)
+    XCTAssertEqual(card[.writeMedianInFault]?.isUnanswered, true)
   }
 
   func testAnOverloadOfCallsEndsWhenItsLoadStops() throws {

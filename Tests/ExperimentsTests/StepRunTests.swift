@@ -210,9 +210,11 @@ final class StepRunTests: XCTestCase {
           group: 0, members: [3, 4, 5], savedEvery: .seconds(8), takes: .seconds(5)),
       ], every: 1, later: 3)
     XCTAssertEqual(ends(result), ["step 0", "step 1", "step 2"])
-    // Saved at 8 s and, from the survivor, at 16 s; lost at 10 s, when acknowledgements end.
+    // Acknowledgments end at 10 s. The backup of 16 s comes too late for the restore, which has
+    // begun by then, so it uses that of 8 s.
     let lost = try XCTUnwrap(scalar(result, .lostWrites))
-    XCTAssertEqual(lost, 0, "the survivor had everything that was acknowledged")
+    XCTAssertGreaterThan(lost, 0)
+    XCTAssertEqual(Double(try XCTUnwrap(scalar(result, .lostSpan))) / 1e9, 2, accuracy: 0.5)
     let downtime = try XCTUnwrap(scalar(result, .downtime))
     XCTAssertEqual(Double(downtime) / 1e9, 7.5, accuracy: 2.5)
   }

@@ -92,6 +92,7 @@ extension ElectionTracer {
     let delay = lost - start
     let first =
       choice.cause != nil && delay > log.group.heartbeat.nanoseconds
+        && chain[0].step.kind == "timeout"
       ? "\(opening) keeps its leader for \(PlainNumber.duration(delay)), and then \(state)."
       : "\(opening) \(state)."
     let restored = withoutQuorum.all.last.map { min($0.upperBound, opened) } ?? start
@@ -103,7 +104,8 @@ extension ElectionTracer {
       (
         min(firstCampaign ?? opened, opened),
         chain[0].step.kind == "timeoutNow"
-          ? "for the handover" : "until an election timeout expires"
+          ? "until its log is complete and the leader hands over"
+          : "until an election timeout expires"
       ),
       (opened, "for campaigns that fail"), (voting, "for the pre-vote"), (elected, "for the vote"),
       (served.end, "to commit its first entry"),

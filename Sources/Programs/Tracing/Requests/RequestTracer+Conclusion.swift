@@ -20,7 +20,7 @@ extension RequestTracer {
       return ["\(opening) fails after \(time) with \"\(error)\"."]
         + [obstacle, outage].compactMap(\.self)
     }
-    let parts = shares(of: chain).filter { $0.time * 20 >= latency }.prefix(4)
+    let parts = shares(of: chain).filter { $0.time * 20 >= latency }
     let texts = parts.map { "\(PlainNumber.duration($0.time)) for \($0.reason)" }
     let remarks =
       request.kind.isSerializableRead

@@ -13,10 +13,10 @@ extension SeriesRecord {
     return series
   }
 
-  /// Returns this latency without the steps that lie wholly in `periods`.
+  /// Returns this latency without the steps that lie mostly in `periods`.
   fileprivate func withoutValues(during periods: [ExpectRule.Window]) -> SeriesRecord {
     var series = self
-    series.values = zip(values, shares(in: periods)).map { $1 < 1_000_000 ? $0 : nil }
+    series.values = zip(values, shares(in: periods)).map { $1 < 500_000 ? $0 : nil }
     return series
   }
 

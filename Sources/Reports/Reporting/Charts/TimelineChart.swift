@@ -213,7 +213,7 @@ struct TimelineChart {
     let rate = Quantity.rate.shortText(fullScaleRate)
     let isForUsers = metric == .callLatency && outcomes.allSatisfy { $0.hasData(.readyCapacity) }
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
-    let items = ["A full bar is \(full) or 100% failed.", "? marks no leader."]
+    let items = ["A full bar is \(full) or 100% failed or down.", "? marks no leader."]
     return frame.scenarioLegend(outcomes) + folded(items, to: frame.options.width, gap: 1)
   }
 

@@ -40,14 +40,11 @@ extension Headline {
     )
   }
 
-  /// Returns whether all designs have the same figure in `row`, as far as the seeds can tell.
+  /// Returns whether all designs have a figure in `row`, and none is clearly higher than another.
   private func isEqual(_ row: ScoreRow) -> Bool {
-    let figures = table.cards.compactMap { $0[row] }
-    guard figures.count == table.cards.count, let values = figures.compactMap(\.bound).range else {
-      return false
-    }
-    return !row.isClearlyWorse(
-      values.upperBound, than: values.lowerBound, spread: figures.map(\.spread).max() ?? 0)
+    let values = table.cards.compactMap { $0[row]?.bound }
+    guard values.count == table.cards.count, let range = values.range else { return false }
+    return !row.isClearlyWorse(range.upperBound, than: range.lowerBound)
   }
 
   /// Returns the design that does worst in `row`, and the cause of its harm there.

@@ -84,6 +84,10 @@ extension ScorecardTable {
     let rows = Scorecard.rankedRows.filter { row in
       let low = lowest(in: row)
       guard !low.isEmpty, !isReplaced(row) || row == .callsFailed else { return false }
+      // The downtime already tells a design that recovers from one that does not.
+      if row == .regionsNotRecovered, cards.contains(where: { $0[row]?.value == 0 }) {
+        return false
+      }
       // A design that cannot deploy at all has clusters that cannot.
       if row == .deployPartlyBlocked, lowest(in: .deployBlocked) == low { return false }
       return row.declaration.main.map { Set(lowest(in: $0)).isDisjoint(with: low) } ?? true
