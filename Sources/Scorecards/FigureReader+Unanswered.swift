@@ -67,7 +67,8 @@ extension FigureReader {
     let downtime = downtimeMetric(for: metric).0
     var time = Double(run.number(downtime, place) ?? 0)
     guard time > 0 else { return false }
-    if metric == .callLatency { time *= Double(run.number(.callOutageShare, place) ?? 0) / 1e6 }
+    // Overloaded pods fail many calls, but the others have a latency. The share is in millionths.
+    if metric == .callLatency, run.number(.callOutageShare, place) ?? 0 < 900_000 { return false }
     let stages = run.records(of: downtime == .unserved ? .downtimeStage : .apiDowntimeBy).filter {
       $0.labels.matches(place) && Self.hopelessCauses.contains($0.labels[.kind] ?? "")
     }

@@ -99,6 +99,7 @@ final class ArgumentParserTests: XCTestCase {
       "--failed-cas": "ignore", "--members <list>": "us-east-1=3", "--nodes": "30",
       "--utilization": "50%", "--database": "lock", "--clients": "pool",
       "--control-plane": "managed", "--balancer": "dns", "--chart": "why",
+      "--follow": "write", "--at": "3.2s",
     ]
     for command in Invocation.commands + FedsimEvidence.commands {
       let spec = command.spec

@@ -85,7 +85,7 @@ final class ExpectationTests: XCTestCase {
         #line
       ),
       ("\(write)", ["E115"], #line),
-      ("\(write), \"below\": \"1s\", \"above\": \"0s\"", ["E116"], #line),
+      ("\(write), \"below\": \"1s\", \"atMost\": \"2s\"", ["E116"], #line),
       ("\(write), \"below\": 5", ["E110"], #line), ("\(write), \"below\": \"5\"", ["E110"], #line),
       ("\(write), \"below\": \"5%\"", ["E112"], #line),
       ("\(write), \"below\": true", ["E113"], #line),
