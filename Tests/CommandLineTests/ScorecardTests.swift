@@ -38,8 +38,9 @@ final class ScorecardTests: XCTestCase {
 
   /// Checks that each figure that is not a share equals the statistic that it names.
   private func checkFigures(of card: Scorecard, _ outcome: Outcome, _ context: String) {
+    let countsOfRegions: [ScoreRow] = [.regionsDown, .regionsNotRecovered]
     for row in ScoreRow.allCases
-    where [.nanoseconds, .count].contains(row.unit) && row != .regionsDown {
+    where [.nanoseconds, .count].contains(row.unit) && !countsOfRegions.contains(row) {
       guard let figure = card[row], let metric = figure.metric, let value = figure.value else {
         continue
       }

@@ -91,13 +91,15 @@ extension TopologyReport {
       "The outages that can affect the layout. The first is the same for all layouts; its "
         + "figures are repeated in the layout's own keys.")
     let downtime = "The RTO in nanoseconds; null if the layout does not recover."
+    let lostUpdates = JSONCodec<Int64?>.nullable(.unsigned).described(
+      "The number of overwritten updates; null in a plan of Kubernetes designs.")
     return [
       .computed("meetsRequirements", .boolean, .optional) { $0.layout.failures.isEmpty },
       .computed("requirements", .list(.object(verdict)), .optional) { $0.layout.verdicts },
       .computed("scorecard", Scorecard.codec, .optional) { $0.layout.scorecard },
       .computed("writeP99", time, .optional) { $0.layout.writeP99 },
       .computed("downtime", time.described(downtime), .optional) { $0.layout.downtime },
-      .computed("lostUpdates", .unsigned, .optional) { $0.layout.lostUpdates },
+      .computed("lostUpdates", lostUpdates, .optional) { $0.layout.lostUpdates },
       .computed("outages", outages, .optional) { report, layout in
         layout.impacts.map { (report, layout, $0) }
       },
