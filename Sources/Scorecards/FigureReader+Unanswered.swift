@@ -90,7 +90,11 @@ extension FigureReader {
   private func failsMostly(_ metric: Metric, _ place: Labels, _ clients: Labels, _ run: SeedResult)
     -> Bool
   {
-    guard metric != .callLatency else { return false }
+    // The share of failed calls is diluted in a short outage, which leaves no latency at all.
+    guard metric != .callLatency else {
+      return run.number(.callDowntime, place) ?? 0 > 0
+        && run.histogram(metric, filter: clients, phase: .fault) == nil
+    }
     let origin = Labels(
       place.pairs.filter { $0.name == .region || isKubernetes && $0.name == .cluster })
     func count(_ metric: Metric) -> Double {
