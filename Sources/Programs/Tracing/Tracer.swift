@@ -110,7 +110,9 @@ extension Plan {
       || faults.contains {
         switch $0.kind {
         case .linkLoss, .memberLoss: true
-        default: false
+        case .crash, .regionLoss, .partition, .linkDelay, .pause, .slowDisk, .transferLeader,
+          .endpoints, .overreach, .kubernetes:
+          false
         }
       }
   }

@@ -44,7 +44,9 @@ extension Plan {
       return .linkLoss(from: to, to: from, partsPerMillion: loss, bothWays: true)
     case .linkDelay(let from, let to, let delay, true) where regions[to].name < regions[from].name:
       return .linkDelay(from: to, to: from, oneWay: delay, bothWays: true)
-    default: return kind
+    case .crash, .regionLoss, .linkDelay, .linkLoss, .pause, .slowDisk, .transferLeader, .endpoints,
+      .overreach, .kubernetes:
+      return kind
     }
   }
 }

@@ -138,7 +138,9 @@ extension Plan {
       summary.kind = .partition
       summary.isolatedMembers = bothWays ? isolatedMembers(between: from, and: to) : []
     case .linkLoss, .memberLoss: summary.kind = .packetLoss
-    default: break
+    case .crash, .regionLoss, .linkDelay, .pause, .slowDisk, .transferLeader, .endpoints,
+      .overreach, .kubernetes:
+      break
     }
     return summary
   }

@@ -95,7 +95,9 @@ extension PlanBuilder {
       case .regionLoss(let region):
         alive.removeAll { members[$0].region == region }
       case .partition(let from, let to, _): cuts.append((from, to))
-      default: break
+      case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach,
+        .kubernetes:
+        break
       }
     }
     func contains(_ side: [ScenarioFault.Endpoint], _ member: Int) -> Bool {

@@ -105,7 +105,9 @@ extension ScenarioFault.Kind {
     case .crash(.member(let group, let member)), .pause(.member(let group, let member)),
       .slowDisk(.member(let group, let member), _), .transferLeader(let group, let member):
       (group, member)
-    default: nil
+    case .crash, .regionLoss, .partition, .linkDelay, .linkLoss, .memberLoss, .pause, .slowDisk,
+      .endpoints, .overreach, .kubernetes:
+      nil
     }
   }
 }

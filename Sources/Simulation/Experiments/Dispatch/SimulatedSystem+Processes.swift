@@ -52,8 +52,11 @@ extension SimulatedSystem {
     for load in context.loads.indices { context.loads[load].endpoints.enable(member) }
   }
 
-  /// Takes down `region` with its members, pods and clients, or brings it back.
+  /// Takes down `region` with its members, pods and clients, or ends one such loss. It comes back
+  /// when the last has ended.
   mutating func setRegion(_ region: Int, isLost: Bool) {
+    regionLosses[region, default: 0] += isLost ? 1 : -1
+    guard regionLosses[region] == (isLost ? 1 : 0) else { return }
     if isLost { context.federation?.prepareForLoss(of: region, context.engine) }
     context.engine.setRegion(region, isLost: isLost, survivors: context.survivingStations)
     for load in context.loads.indices where context.loads[load].isLost(with: region) {

@@ -17,6 +17,8 @@ struct SimulatedSystem {
   private var kindIDs: [OwnerID] = []
   /// What operators may be waiting for, in the order in which it happened during this event.
   var notices: [OperatorNotice] = []
+  /// The number of faults and steps that keep each region down. Never iterated.
+  var regionLosses: [Int: Int] = [:]
   /// Whether a fault or step of the plan starts when a certain index is committed.
   let reportsCommits: Bool
   private let hasFederatedKubernetes: Bool

@@ -17,6 +17,10 @@ extension FederationState {
     for entry in engine.output.applied where !entry.data.isEmpty {
       handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
     }
+    // A new leader commits an empty entry.
+    if transport.localMembers[cluster] == m, engine.output.applied.contains(where: \.data.isEmpty) {
+      publishMissedEndpoints(of: cluster, &engine)
+    }
     notifyAgentOfStoreChange(m, &engine)
   }
 

@@ -23,6 +23,37 @@ extension FederationState {
     if !mutations.isEmpty { transport.proposeUntracked(mutations, in: cluster, &engine) }
   }
 
+  /// Begins or ends a fault that leaves `service` with `count` endpoints in `cluster`.
+  mutating func setEndpointFault(
+    _ count: Int, of service: ServiceID, in cluster: ClusterID, begins: Bool, _ engine: inout Engine
+  ) {
+    var counts = pods.members[service][cluster].faultCounts
+    if begins {
+      counts.append(count)
+    } else if let index = counts.firstIndex(of: count) {
+      counts.remove(at: index)
+    }
+    pods.members[service][cluster].faultCounts = counts
+    let fixed = plan.services[service].backends.first { $0.group == cluster.number }?.endpoints
+    // The pods of a lost region start when it returns.
+    guard fixed != nil || !engine.isRegionLost(of: cluster) else { return }
+    let ready = counts.min() ?? fixed ?? pods.desiredPodCount(of: service, in: cluster)
+    if ready != self.ready[service][cluster] {
+      setEndpoints(service, cluster, ready: ready, &engine)
+    }
+  }
+
+  /// Publishes the changes that faults made to the endpoints of `cluster` while it had no leader.
+  mutating func publishMissedEndpoints(of cluster: ClusterID, _ engine: inout Engine) {
+    for case .endpoints(let index, cluster.number, _) in engine.plan.faults.map(\.kind) {
+      let (service, store) = (ServiceID(index), transport.store(of: cluster, engine))
+      guard let published = directory.readyEndpoints(of: service, in: cluster, seenBy: store),
+        published != ready[service][cluster]
+      else { continue }
+      setEndpoints(service, cluster, ready: ready[service][cluster], &engine)
+    }
+  }
+
   /// Records how many pods of `service` really run in `cluster`.
   mutating func setRunningPods(
     _ count: Int, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
@@ -58,8 +89,7 @@ extension FederationState {
     if let cluster {
       return discovery.resolve(service, in: cluster, from: local, engine.members[m].store)
     }
-    let withdraws = plan.staleEndpoints != .keep
-    let lost = withdraws ? transport.agents[local].unreachableSources(at: engine.now) : ClusterSet()
+    let (withdraws, lost) = (plan.staleEndpoints != .keep, withdrawnClusters(in: local, engine))
     let answer = discovery.resolve(service, from: local, omitting: lost, engine.members[m].store)
     if withdraws { checker.checkLookup(answer, omitted: lost, in: local, transport, engine) }
     if let key = tracedObject, let owner = engine.keys.catalogue.owner(of: key),
@@ -68,6 +98,20 @@ extension FederationState {
       engine.record(.lookup(omitsObject: lost.contains(owner), in: local))
     }
     return answer
+  }
+
+  /// Returns what member `m` would answer to a lookup of `service`, without making one.
+  func currentEndpoints(of service: ServiceID, at m: MemberIndex, _ engine: Engine) -> ServiceAnswer
+  {
+    let local = engine.cluster(of: m)
+    return discovery.resolve(
+      service, from: local, omitting: withdrawnClusters(in: local, engine), engine.members[m].store)
+  }
+
+  /// Returns the clusters whose endpoints `cluster` has withdrawn because it cannot reach them.
+  private func withdrawnClusters(in cluster: ClusterID, _ engine: Engine) -> ClusterSet {
+    plan.staleEndpoints == .keep
+      ? ClusterSet() : transport.agents[cluster].unreachableSources(at: engine.now)
   }
 
   /// Handles the end of a pod's startup time.

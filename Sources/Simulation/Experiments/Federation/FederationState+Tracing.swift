@@ -20,7 +20,9 @@ extension FederationState {
       switch fault.kind {
       case .endpoints(service.number, let group, _): ClusterID(group)
       case .regionLoss(let region): exporters.first { engine.region(of: $0) == region }
-      default: nil
+      case .crash, .partition, .linkDelay, .linkLoss, .memberLoss, .pause, .slowDisk,
+        .transferLeader, .endpoints, .overreach, .kubernetes:
+        nil
       }
     }
     return (affected + exporters).first.flatMap { directory.endpoints(of: service, in: $0) }

@@ -48,6 +48,8 @@ extension HostedCluster {
   ) {
     for pod in pods {
       if effect == .crash {
+        podCrashes[pod.id, default: 0] += begins ? 1 : -1
+        guard podCrashes[pod.id] == (begins ? 1 : 0) else { continue }
         model.setCrashed(begins, pod: pod.id, at: now)
       } else {
         model.inject(effect, into: model.kubelet(of: pod.node), begins: begins, at: now)
@@ -75,7 +77,8 @@ extension HostedCluster {
       )
       .filter { layout.location(ofNode: $0).matches(region: region, zone: zone) }.map(
         model.kubelet)
-      return count.map { Array(kubelets.filter { !model.isFaulty($0) }.prefix($0)) } ?? kubelets
+      let ranked = kubelets.filter { !model.isFaulty($0) } + kubelets.filter(model.isFaulty)
+      return count.map { Array(ranked.prefix($0)) } ?? kubelets
     case .pods: preconditionFailure("pods are not processes")
     case .component(.machine, _): return model.processes(at: machines.contains)
     case .component(.agent, let target):

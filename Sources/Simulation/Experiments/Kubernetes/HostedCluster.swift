@@ -39,6 +39,8 @@ struct HostedCluster: Sendable {
   var watches: [EtcdWatch]
   /// The processes that each fault in force has hit, by the fault's index. Never iterated.
   var victims: [Int: [ProcessID]] = [:]
+  /// The number of active faults that keep each pod crashed. Never iterated.
+  var podCrashes: [ObjectID: Int] = [:]
   /// The key of the object with ID 0. Lower keys belong to loads and to the federation.
   let firstKey: Int
   /// The position in the etcd cluster of each control-plane machine's member.

@@ -14,6 +14,8 @@ struct InjectedFault: Sendable {
   private(set) var hasBegun: Bool = false
   /// The members that the fault's target referred to when it began.
   private var members: [MemberIndex] = []
+  /// The regions that it affected at that time.
+  private var regions: [Int] = []
 
   init(index: Int, plan: ScenarioFault) { (self.index, self.plan) = (index, plan) }
 
@@ -22,7 +24,8 @@ struct InjectedFault: Sendable {
     hasBegun = true
     system.notifyClients(of: .operatorActs)
     let affectsMembers = if case .endpoints = plan.kind { false } else { true }
-    for region in affectedRegions(system.engine) {
+    if begins { regions = affectedRegions(system.engine) }
+    for region in regions {
       system.engine.recordRegionFault(in: region, begins: begins, affectsMembers: affectsMembers)
     }
     if begins {
@@ -50,13 +53,22 @@ struct InjectedFault: Sendable {
 
   private mutating func apply(begins: Bool, _ system: inout SimulatedSystem) {
     switch plan.kind {
-    case .crash(let target), .pause(let target), .slowDisk(let target, _):
-      if begins { members = system.engine.members(matching: target) }
-      for member in members { apply(begins: begins, to: member, &system) }
+    case .crash(let target):
+      for member in victims(target, begins: begins, system.engine) {
+        system.setDown(member, begins, hostSurvives: true)
+      }
+    case .pause(let target):
+      for member in victims(target, begins: begins, system.engine) {
+        if begins { system.engine.pause(member) } else { system.engine.resume(member) }
+      }
+    case .slowDisk(let target, let delay):
+      for member in victims(target, begins: begins, system.engine) {
+        system.engine.withMember(member) { $0.disk.extra += begins ? delay : .zero - delay }
+      }
     case .regionLoss(let region): system.setRegion(region, isLost: begins)
     case .linkDelay, .linkLoss, .memberLoss, .partition:
       system.engine.setNetworkFault(index, begins: begins)
-      for region in affectedRegions(system.engine) {
+      for region in regions {
         system.context.federation?.trace(
           begins ? .cut : .joined, inRegion: region, system.context.engine)
       }
@@ -71,13 +83,8 @@ struct InjectedFault: Sendable {
       }
     case .kubernetes(let fault): apply(fault, begins: begins, &system)
     case .endpoints(let service, let group, let ready):
-      let backends = system.engine.plan.federation?.services[service].backends
-      let (service, cluster) = (ServiceID(service), ClusterID(group))
-      let normal =
-        backends?.first { $0.group == group }?.endpoints
-        ?? system.context.federation?.pods.wanted[service][cluster] ?? 0
-      system.context.federation?.setEndpoints(
-        service, cluster, ready: begins ? ready : normal, &system.context.engine)
+      system.context.federation?.setEndpointFault(
+        ready, of: ServiceID(service), in: ClusterID(group), begins: begins, &system.context.engine)
     }
   }
 
@@ -101,15 +108,14 @@ struct InjectedFault: Sendable {
     for cluster in system.engine.groups.indices { system.engine.updateReachableLeader(of: cluster) }
   }
 
-  private func apply(
-    begins: Bool, to member: MemberIndex, _ system: inout SimulatedSystem
-  ) {
-    switch plan.kind {
-    case .slowDisk(_, let delay):
-      system.engine.withMember(member) { $0.disk.extra += begins ? delay : .zero - delay }
-    case .pause: if begins { system.engine.pause(member) } else { system.engine.resume(member) }
-    default: system.setDown(member, begins, hostSurvives: true)
-    }
+  /// Returns the members that `target` referred to when the fault began.
+  private mutating func victims(
+    _ target: ScenarioFault.MemberTarget, begins: Bool, _ engine: Engine
+  )
+    -> [MemberIndex]
+  {
+    if begins { members = engine.members(matching: target) }
+    return members
   }
 
   /// Returns the regions in which the fault may stop something or cut it off.

@@ -55,11 +55,12 @@ struct Operators: Sendable {
     switch event {
     case .fault(let index, begins: true):
       guard !faults[index].hasBegun else { return }
-      if let duration = plan.faults[index].duration {
-        system.engine.scheduleFault(index, begins: false, after: duration)
-      }
       scheduleFaultsAndSteps(&system.engine) {
         if case .afterFault(index, let delay) = $0 { delay } else { nil }
+      }
+      // A fault that follows without a gap begins before this one ends.
+      if let duration = plan.faults[index].duration {
+        system.engine.scheduleFault(index, begins: false, after: duration)
       }
       faults[index].inject(begins: true, &system)
     case .fault(let index, begins: false): faults[index].inject(begins: false, &system)

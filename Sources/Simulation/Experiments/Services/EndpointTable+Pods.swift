@@ -19,19 +19,23 @@ extension EndpointTable {
   }
 
   /// Returns the pods in `cluster` that the fault with this index hits, with their nodes in its
-  /// layout. The first call chooses them for all clusters, beginning with the leader.
+  /// layout. The first call chooses them for all clusters, beginning with the leader. If too few
+  /// pods run, it also takes those that earlier faults keep down.
   mutating func victims(ofFault fault: Int, service: Int, group: Int?, count: Int, in cluster: Int)
     -> [(id: ObjectID, node: Int)]
   {
     if podsByFault[fault] == nil {
       let all = podsByService[service].filter { pod in
         let own = self.cluster(ofPod: pod)
-        return isRunning(pod) && own < states.count
+        let exists = pods[pod].hasStarted && pods[pod].stopsAt == .distantFuture
+        return exists && own < states.count
           && groups[own].number == group ?? groups[own].number
       }
-      let leader = leaders[service]
-      podsByFault[fault] = Array(
-        (all.filter { $0 == leader } + all.filter { $0 != leader }).prefix(count))
+      let (leader, running) = (leaders[service], all.filter(isRunning))
+      let ranked =
+        running.filter { $0 == leader } + running.filter { $0 != leader }
+        + all.filter { !isRunning($0) }
+      podsByFault[fault] = Array(ranked.prefix(count))
     }
     return (podsByFault[fault] ?? []).filter { self.cluster(ofPod: $0) == cluster }.map {
       (pods[$0].id, pods[$0].node.number - nodeOffsets[cluster])

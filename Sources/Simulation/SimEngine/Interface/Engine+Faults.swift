@@ -13,7 +13,10 @@ public struct Disruptions: Sendable {
   public internal(set) var lastEnded: SimTime = .zero
   /// The time at which the last partition healed or the last lost region came back.
   public internal(set) var lastHeal: SimTime = .beforeRun
-  /// The start of the fault that currently affects each region. Never iterated.
+  /// For each region, the number of active faults, and of those that can make members unreachable.
+  /// Never iterated.
+  var activeFaults: [Int: (all: Int, outages: Int)] = [:]
+  /// The start of the latest fault in each region that has an active one. Never iterated.
   public internal(set) var faultStart: [Int: SimTime] = [:]
   /// The last period in which each region's members may have been unreachable. Never iterated.
   public internal(set) var lastOutage: [Int: (began: SimTime, ended: SimTime)] = [:]
@@ -61,10 +64,14 @@ extension Engine {
 
   /// Records that a fault in `region` begins or ends, and whether it can make members unreachable.
   public mutating func recordRegionFault(in region: Int, begins: Bool, affectsMembers: Bool) {
-    let now = now
-    disruptions.faultStart[region] = begins ? now : nil
-    if !begins { disruptions.lastOutage[region]?.ended = now }
-    if begins, affectsMembers { disruptions.lastOutage[region] = (now, .distantFuture) }
+    let (now, change) = (now, begins ? 1 : -1)
+    var active = disruptions.activeFaults[region] ?? (0, 0)
+    active = (active.all + change, active.outages + (affectsMembers ? change : 0))
+    disruptions.activeFaults[region] = active
+    if begins || active.all == 0 { disruptions.faultStart[region] = begins ? now : nil }
+    guard affectsMembers else { return }
+    if active.outages == 0 { disruptions.lastOutage[region]?.ended = now }
+    if begins, active.outages == 1 { disruptions.lastOutage[region] = (now, .distantFuture) }
   }
 
   /// Whether a fault, an operator or packet loss may have delayed anything so far.
@@ -123,7 +130,9 @@ extension Engine {
       if begins { networkFaults.linkChanges.append(index) }
       updateLink(from: from, to: to)
       if bothWays { updateLink(from: to, to: from) }
-    default: preconditionFailure("fault \(index) is not a network fault")
+    case .crash, .regionLoss, .pause, .slowDisk, .transferLeader, .endpoints, .overreach,
+      .kubernetes:
+      preconditionFailure("fault \(index) is not a network fault")
     }
   }
 
@@ -139,7 +148,9 @@ extension Engine {
       case .linkDelay(let from, let to, let new, let both) where matches(from, to, both):
         delay = new
       case .linkLoss(let from, let to, let new, let both) where matches(from, to, both): loss = new
-      default: break
+      case .crash, .regionLoss, .partition, .linkDelay, .linkLoss, .memberLoss, .pause, .slowDisk,
+        .transferLeader, .endpoints, .overreach, .kubernetes:
+        break
       }
     }
     network.modifyLink(from: source, to: target) {
