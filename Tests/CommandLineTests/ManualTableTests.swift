@@ -193,7 +193,8 @@ final class ManualTableTests: XCTestCase {
 
   private static let folders: KeyValuePairs<String, String> = [
     "designs": "Designs under the same faults", "kubernetes": "Kubernetes and its users",
-    "same-outage": "Federation systems under the same outages", "measured": "Measured cases",
+    "same-outage": "Federation systems under the same outages",
+    "meshes": "Service meshes that lose a cluster", "measured": "Measured cases",
     "published": "Published figures",
   ]
   private static let topics: [String] =

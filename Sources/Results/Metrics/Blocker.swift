@@ -33,6 +33,20 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   /// The hub has moved a service's pods out of a cluster that still runs.
   case evictedByHub
 
+  /// The callers' cluster keeps the endpoints of a lost cluster, or has yet to notice the loss by
+  /// the timeout of its watch or by its probes.
+  case keptEndpoints, watchTimeout, peerProbes
+  /// A change of a cluster's endpoints has not reached the callers' cluster.
+  case endpointSync
+  /// It has, but the caller has an older DNS answer, which has not expired or whose TTL it ignores.
+  case nameCache, ignoredTTL
+  /// An endpoint outside of the clusters is down, and nothing checks it.
+  case staticEndpoints
+  /// The caller's proxy has yet to eject a failing cluster.
+  case ejection
+  /// A federated service has no running pod in any cluster, or none until its hub has moved some.
+  case noPods, hubFailover
+
   /// A dead node is not marked NotReady yet, or its pods are not.
   case grace, markingQueue
   /// The pods of a dead node have not been evicted yet.

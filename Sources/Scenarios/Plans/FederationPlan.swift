@@ -62,6 +62,12 @@ public struct FederationPlan: Equatable, Sendable {
     }
   }
 
+  /// The retries of the proxy beside each caller; nil if there is none.
+  public var proxy: ProxyRetries? {
+    guard endpointChoice == .ambassador else { return system.proxy }
+    return ProxyRetries(connectTimeout: .seconds(1), retries: system.proxy?.retries ?? 1)
+  }
+
   /// Whether services travel through the hub: who has to leave out lost clusters must hear of them.
   public var relaysServices: Bool { system.relaysServices && staleEndpoints == .keep }
 

@@ -106,12 +106,12 @@ final class ServiceCallTests: XCTestCase {
   /// Of 3,000 addresses three quarters come to the place with three of four endpoints, within three
   /// standard deviations (24 each), and none ever leaves.
   func testAddressesSpreadLikeEndpoints() {
-    var chooser = SiteChooser(distances: [], hasProxy: false, draws: Draws(seed: 1, .operations, 0))
+    var chooser = SiteChooser(distances: nil, draws: Draws(seed: 1, .operations, 0))
     let sites = [SiteEndpoints(site: 0, count: 3), SiteEndpoints(site: 1, count: 1)]
     func round(_ time: SimTime) -> [Int?] {
       (0..<3_000).map {
         chooser.choose(
-          ServiceID(0), for: .client($0), among: sites, affinity: .seconds(10_800), at: time)
+          0, for: .client($0), among: sites, affinity: .seconds(10_800), at: time)
       }
     }
     let first = round(.zero)

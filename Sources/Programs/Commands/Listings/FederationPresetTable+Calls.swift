@@ -160,7 +160,7 @@ extension FederationPreset {
         + "changes; flat networks; the gateway hop"
     case .istio:
       "calls on open connections, which hang; TCP, which is not retried; one debounce for all "
-        + "clusters; outlier detection"
+        + "clusters; outlier detection, unless endpointChoice is ambassador"
     case .consulPeering: "messages that grow with the instances; mesh gateways"
     case .consulWAN:
       "rewriting all entries after an error; ACLs; the agent's cache; blocking queries for "

@@ -97,8 +97,46 @@ extension Blocker {
     case .markingQueue:
       ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
     default:
-      wordsAboutDatabase(service, outcome.settings)
+      wordsAboutDiscovery(service) ?? wordsAboutDatabase(service, outcome.settings)
         ?? wordsAboutPods(place: place, service: service)
+    }
+  }
+
+  private func wordsAboutDiscovery(_ service: String)
+    -> (title: String, text: String, setting: String?)?
+  {
+    switch self {
+    case .keptEndpoints:
+      (
+        "stale endpoints",
+        "the endpoints of an unreachable cluster, which the callers' cluster keeps",
+        "federation.staleEndpoints"
+      )
+    case .watchTimeout:
+      (
+        "watch timeout", "stale endpoints, until the watch on their cluster times out",
+        "federation.streamDeadAfter"
+      )
+    case .peerProbes:
+      ("health probes", "stale endpoints, until the health probes of their cluster fail", nil)
+    case .endpointSync:
+      ("synchronization", "a change of endpoints that has not reached the callers' cluster", nil)
+    case .nameCache:
+      ("DNS cache", "outdated addresses in the callers' DNS caches", "federation.nameTTL")
+    case .ignoredTTL: ("ignored TTL", "clients that keep their first DNS answer", "load.ignoreTTL")
+    case .staticEndpoints:
+      (
+        "static endpoints", "a dead external endpoint, which nothing checks",
+        "federation.endpointChoice"
+      )
+    case .ejection: ("ejection", "the wait until the callers' proxies eject a failing cluster", nil)
+    case .noPods: ("no endpoint", "\(service) having no endpoint in any cluster", nil)
+    case .hubFailover:
+      (
+        "hub failover", "\(service) having no endpoint until the hub moves its pods",
+        "federation.evictAfter"
+      )
+    default: nil
     }
   }
 
@@ -107,6 +145,7 @@ extension Blocker {
   {
     let key = "services.\(service)"
     let kind = settings["\(key).replication"]
+    let placement = "\(key).\(settings["\(key).endpoints"] == nil ? "regions" : "endpoints")"
     let elsewhere = kind == "managed" ? "another region" : "another cluster"
     return switch self {
     case .failover: ("failover", "the failover of \(service)", "\(key).failoverTime")
@@ -129,9 +168,9 @@ extension Blocker {
       )
     case .noReplica where settings["\(key).replicas"] == "1":
       ("no replica", "the loss of the only replica of \(service)", "\(key).replicas")
-    case .noReplica: ("no replica", "the loss of every replica of \(service)", "\(key).regions")
+    case .noReplica: ("no replica", "the loss of every replica of \(service)", placement)
     case .noMajority:
-      ("no majority", "the loss of a majority of the replicas of \(service)", "\(key).regions")
+      ("no majority", "the loss of a majority of the replicas of \(service)", placement)
     case .staleReplicas:
       ("stale replicas", "the lack of a replica of \(service) that has all of its writes", nil)
     case .noStandby:

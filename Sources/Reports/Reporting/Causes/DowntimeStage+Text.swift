@@ -106,12 +106,7 @@ extension DowntimeStage {
         ? RootCause("a service that has no endpoint left", "federation.services.endpoints")
         : RootCause(
           "a service without pods, which the hub has yet to move", "federation.evictAfter")
-    case .deadEndpoints:
-      let keys = [
-        "services.globalBalancer", "endpointChoice", "staleEndpoints", "nameTTL", "streamDeadAfter",
-      ]
-      let setting = keys.map { "federation.\($0)" }.first { settings[$0] != nil }
-      return RootCause("dead endpoints that the clients still use", setting)
+    case .deadEndpoints: return RootCause("dead endpoints that the clients still use", nil)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
       return RootCause(

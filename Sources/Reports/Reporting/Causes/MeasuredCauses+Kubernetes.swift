@@ -69,7 +69,9 @@ extension MeasuredCauses {
     case .noEndpoint: RootCause("the Service \(service) having no ready pod", nil)
     case .badVersion: RootCause("a bad version of \(service) that passes its readiness probe", nil)
     case .overload:
-      RootCause("the overload of the pods of \(service)", key("replicas") ?? key("podRate"))
+      RootCause(
+        "the overload of the pods of \(service)",
+        key("endpoints") ?? key("replicas") ?? key("podRate"))
     case .noLeader: RootCause("\(service) having no leader or primary", nil)
     case .timeout: RootCause("responses that take longer than the users wait", nil)
     case .lookup: RootCause("failed lookups of the name \(service)", nil)

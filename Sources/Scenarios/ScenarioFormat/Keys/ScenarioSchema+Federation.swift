@@ -104,8 +104,8 @@ extension ScenarioSchema {
         "Which endpoints of a service clients call. `nearest` uses the nearest cluster that has "
           + "endpoints, and `locality` the nearest such region. `localFirst` uses local endpoints "
           + "if there are any, and otherwise all remote ones. `all` uses all endpoints equally. "
-          + "`ambassador` models a client-side proxy that calls the nearest endpoint, tries "
-          + "another after 1 s, and ejects one after five consecutive failures."),
+          + "`ambassador` models a proxy with outlier detection, which calls the nearest cluster, "
+          + "tries another after 1 s, and ejects one after five consecutive failures."),
       Key.stored(
         "staleEndpoints", \.staleEndpoints, .choice(), fallback: defaultTextUnlessPreset(),
         "What happens to the service endpoints of an unreachable cluster. `keep` leaves them in "

@@ -30,7 +30,7 @@ extension ScenarioSchema {
       Key.manual(
         "endpoints", .perCluster(.integer(0...100_000)),
         "The clusters that run the service, each with its initial number of ready pods. It can "
-          + "also name several regions of one Kubernetes cluster, which then keep their pods as if "
+          + "also name regions of a Kubernetes cluster, which then keep their pods as if "
           + "each had a Deployment of its own."),
       Key.stored(
         "replicas", \.replicas, .optional(.integer(1...10_000)),

@@ -51,7 +51,9 @@ extension Plan {
       case .linkLoss, .memberLoss: settings["faults.loss"] = ""
       case .linkDelay: settings["faults.rtt"] = ""
       case .slowDisk: settings["faults.extra"] = ""
-      default: break
+      case .crash, .regionLoss, .partition, .pause, .transferLeader, .endpoints, .overreach,
+        .kubernetes:
+        break
       }
     }
     recordSetting("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
@@ -128,8 +130,9 @@ extension Plan {
       let time = federation.health.evictAfter.map { durationText($0.nanoseconds) }
       settings["federation.evictAfter"] = time ?? "never"
     }
-    let (key, value) = Self.endpointSetting(of: federation)
-    recordSetting(key, [value])
+    settings["federation.endpointChoice"] = federation.endpointChoice.rawValue
+    settings["federation.staleEndpoints"] = federation.staleEndpoints.rawValue
+    recordSetting("federation.nameTTL", [federation.nameTTL])
     return settings
   }
 
@@ -175,6 +178,7 @@ extension Plan {
       let ttl = service.globalBalancer.map { durationText($0.timeToLive.nanoseconds) }
       let values: KeyValuePairs<String, String?> = [
         "replicas": "\(service.replicas ?? service.backends.reduce(0) { $0 + $1.endpoints })",
+        "endpoints": service.replicas == nil && !service.backends.isEmpty ? "" : nil,
         "routing": service.routing.rawValue, "spread": service.spread.rawValue,
         "globalBalancer": service.globalBalancer?.preset.rawValue, "globalBalancer.ttl": ttl,
         "podRate": service.podRate.map { "\($0.perSecondText)/s" },
@@ -231,23 +235,5 @@ extension Plan {
         durationText(groups[$0.group].electionTimeout.nanoseconds)
       },
     ]
-  }
-
-  /// Returns the setting that decides how long clients keep calling unreachable endpoints.
-  private static func endpointSetting(of federation: FederationPlan) -> (key: String, value: String)
-  {
-    let services = federation.services
-    if let balancer = services.compactMap(\.globalBalancer).first {
-      return ("federation.services.globalBalancer", balancer.preset.rawValue)
-    }
-    if services.contains(where: { !$0.outside.isEmpty }) {
-      return ("federation.endpointChoice", federation.endpointChoice.rawValue)
-    }
-    if federation.staleEndpoints == .keep { return ("federation.staleEndpoints", "keep") }
-    // The slower of the name cache and the failure detector decides.
-    let detection = federation.peerHealth == nil ? federation.watches.streamDeadAfter : .zero
-    return federation.nameTTL > detection
-      ? ("federation.nameTTL", durationText(federation.nameTTL.nanoseconds))
-      : ("federation.streamDeadAfter", durationText(detection.nanoseconds))
   }
 }

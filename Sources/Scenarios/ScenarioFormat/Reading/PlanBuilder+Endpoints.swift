@@ -18,11 +18,12 @@ extension PlanBuilder {
     guard views.count == plan.kubernetesServices.count else { return }
     for (index, view) in views.enumerated() {
       plan.kubernetesServices[index].backends = backends(of: services[index], view)
+      warnOfUnusedRegions(of: services[index], view)
     }
   }
 
-  /// Returns the pods of `service` in each cluster. A region stands for its whole cluster, unless
-  /// another region of that cluster is named too, or the control plane is elsewhere.
+  /// Returns the pods of `service` in each cluster. A region keeps its pods, unless it only
+  /// names a cluster that cannot run them there, or nowhere else.
   private mutating func backends(of service: ServicePlan, _ view: ObjectView)
     -> [ServicePlan.Backend]
   {
@@ -31,7 +32,9 @@ extension PlanBuilder {
       let own = entries.filter { $0.group == group }
       var backend = ServicePlan.Backend(group: group, endpoints: own.reduce(0) { $0 + $1.count })
       let hasMember = groups[group].plan.members.contains { $0.region == own[0].region }
-      guard own.count > 1 || own[0].region != nil && !hasMember else { return backend }
+      guard own.count > 1 || own[0].region != nil && !hasMember || pins(own[0], of: service) else {
+        return backend
+      }
       guard let cluster = plan.kubernetes.first(where: { $0.group == group }),
         Set(own.compactMap(\.region)).count == own.count
       else {
@@ -45,6 +48,42 @@ extension PlanBuilder {
       }
       for entry in own where entry.count > 0 { checkRoom(for: entry, of: service, in: cluster) }
       return backend
+    }
+  }
+
+  /// Returns whether `entry` names one of several regions in which its cluster can run `service`.
+  private func pins(_ entry: Entry, of service: ServicePlan) -> Bool {
+    guard let region = entry.region else { return false }
+    let all = podRegions(of: service, in: entry.group)
+    return all.count > 1 && all.contains(region)
+  }
+
+  /// Returns the regions in which the cluster `group` has workers that `service` may use.
+  private func podRegions(of service: ServicePlan, in group: Int) -> [Int] {
+    guard let cluster = plan.kubernetes.first(where: { $0.group == group }) else { return [] }
+    return regions.indices.filter {
+      runsPods(cluster, in: $0) && (service.regions.isEmpty || service.regions.contains($0))
+    }
+  }
+
+  /// Warns of `regions` that cannot move a pod, because `endpoints` has placed them all.
+  private mutating func warnOfUnusedRegions(of service: ServicePlan, _ view: ObjectView) {
+    guard view.has("endpoints"), !service.regions.isEmpty, findings.errorCount == 0 else { return }
+    var unrestricted = service
+    unrestricted.regions = []
+    let possible = service.backends.filter { $0.endpoints > 0 }.flatMap { backend in
+      podRegions(of: unrestricted, in: backend.group).filter {
+        unrestricted.mayRun(in: $0, of: backend.group)
+      }
+    }
+    let help = "give each region its pods in \"endpoints\", or use \"replicas\" instead"
+    if let unused = service.regions.first(where: { !possible.contains($0) }) {
+      warnIfSet(
+        "regions", in: view,
+        "on \(quoted(regions[unused].name)), where \"endpoints\" places no pod", help: help)
+    } else if possible.allSatisfy(service.regions.contains), !service.hasVolumes {
+      // The order of the regions still chooses the first replica of a StatefulSet.
+      warnIfSet("regions", in: view, "beside \"endpoints\", which places every pod", help: help)
     }
   }
 

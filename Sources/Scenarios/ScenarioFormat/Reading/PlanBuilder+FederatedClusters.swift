@@ -167,7 +167,8 @@ extension PlanBuilder {
     service.isExported =
       plan.kubernetesServices.contains { $0.dependencies.contains(index) }
       || loads.contains { load in
-        load.mix.contains { $0.operation == .resolve } && load.service ?? index == index
+        (load.isInCluster || load.mix.contains { $0.operation == .resolve })
+          && load.service ?? index == index
       }
     return service
   }

@@ -93,6 +93,7 @@ struct PlanBuilder {
     readSteps()
     checkDeploymentSteps()
     connectFederatedWorkloads()
+    checkDiscovery()
     connectGitOps()
     checkRecoveries()
     addRestoredMachines()

@@ -22,6 +22,8 @@ struct ClientContext {
   let objectOwner: ClusterID?
   var loads: IndexedTable<LoadIndex, Load>
   var endpoints: EndpointTable
+  /// The routes that the nodes of each cluster last got from an API server. Never iterated.
+  var lastRoutes: [DiscoveredRoute: [SiteEndpoints]] = [:]
   /// How busy the pods of the services are.
   var queues: ServerQueues = ServerQueues()
   var servers: IndexedTable<MemberIndex, RequestServer>

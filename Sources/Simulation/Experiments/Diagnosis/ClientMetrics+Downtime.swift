@@ -61,7 +61,7 @@ extension ClientContext {
     }
     if let call = request.call {
       guard call.deadFor != nil else { return .unreachable }
-      return hasReadyEndpoint(call.service) ? .deadEndpoints : .noEndpoints
+      return servingSites(of: call.service).isEmpty ? .noEndpoints : .deadEndpoints
     }
     if request.kind.namesService, engine.plan.federation?.system.forwardsLookups == true {
       return stage(ofRoutedLookup: request, clusters)

@@ -9,6 +9,8 @@ struct CallAttempt: Sendable {
     case atServer
     /// The response of a dependency reaches the server that called it.
     case atCaller
+    /// The caller's proxy has given up a try, and makes the next.
+    case atProxy
     /// A database waits for its replicas before it acknowledges the write.
     case committing
     /// The client gets the response or an error, or stops waiting.

@@ -4,10 +4,46 @@ import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
-// Why the cause of a failed call has not been removed yet.
+// Why a call fails, and why that cause has not been removed yet.
 extension ServiceClients {
+  /// Records the first failure of `call`, at its server unless another `service` is given. `empty`
+  /// is the hop that could not begin, because it has no endpoints.
+  func fail(
+    _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, of service: Int? = nil,
+    on empty: MeshHop? = nil, _ context: ClientContext
+  ) {
+    guard call.failure == nil else { return }
+    let service = service ?? call.server.service
+    let hop = empty ?? currentHop(of: slot).map { hops[Int(slot)][$0] }
+    // The time of a retry is spent because of the failure before it.
+    if cause == .timeout, let earlier = hop?.earlierFailure {
+      call.failure = earlier
+      return
+    }
+    if let misdirection = balancers.misdirection(of: call, states, context) {
+      call.failure = .init(cause: misdirection, service: call.service)
+    } else {
+      let isVacant =
+        states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
+      call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
+    }
+    var found = context.looksUpEndpoints && cause != .timeout ? nil : blocker(of: call, context)
+    if let hop, hop.service == service, call.failure?.cause == cause,
+      [.deadPod, .unreachable, .noEndpoint].contains(cause), !isWithinCluster(hop, context)
+    {
+      found = blocker(of: hop, inCluster: found, context)
+    }
+    call.failure?.blocker = found
+  }
+
+  /// Returns whether `hop` has led to a pod in the caller's own Kubernetes cluster.
+  private func isWithinCluster(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    guard case .node(let node) = hop.source else { return false }
+    return hop.tried.last == context.endpoints.group(of: node).number
+  }
+
   /// Returns what the system is waiting for while `call` fails; nil if its cause says it all.
-  func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
+  private func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
     guard let failure = call.failure else { return nil }
     if let id = call.connection, connections[id].isEstablished,
       call.server.service == call.service,
@@ -158,7 +194,9 @@ extension Engine {
         return .packetLoss
       case .linkDelay(let from, let to, _, _) where regions.contains(from) && regions.contains(to):
         return .linkDelay
-      default: continue
+      case .crash, .regionLoss, .partition, .linkDelay, .linkLoss, .memberLoss, .pause, .slowDisk,
+        .transferLeader, .endpoints, .overreach, .kubernetes:
+        continue
       }
     }
     return nil

@@ -13,19 +13,23 @@ extension ServiceClients {
     let client: DNSClient
     /// The result of the lookup; nil until there is one.
     var endpoints: [SiteEndpoints]?
+    /// Whether the client has the addresses of the endpoints from DNS, and chooses among them.
+    var usesDNS: Bool = false
     /// The site that was called last.
     var site: Int?
     /// The number of the attempt, from 0.
     var attempt: UInt8 = 0
     var triedSites: [Int] = []
-    /// Why the latest attempt has failed or is going to; nil while it can still succeed.
+    /// Why the latest attempt, or a try of its proxy, has failed; nil if none has.
     var failure: CallAttempt.Failure?
+    /// Whether the latest attempt can only time out.
+    var isLost: Bool = false
   }
 
   mutating func intercept(
     _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
   ) -> Bool {
-    let (load, now) = (context.operations[id].load, context.now)
+    let load = context.operations[id].load
     guard let call = calls[id] else {
       beginLookup(id, of: load, &context)
       return true
@@ -37,9 +41,7 @@ extension ServiceClients {
       guard let endpoints = call.endpoints else { return false }
       receiveAnswer(endpoints, to: id, &context)
     case .timedOut:
-      if let site = call.site {
-        resolvers[load].chooser.outliers?.failed(site, at: now)
-      } else {
+      if call.site == nil {
         let operation = context.operations[id]
         context.avoidIfUnusable(operation.forwarder ?? operation.member, for: load)
         switchNameServer(of: load, &context)
@@ -83,10 +85,11 @@ extension ServiceClients {
     calls[id] = Call(service: service, caller: resolvers[load].nextCaller(), client: client)
     let (now, member) = (context.now, context.nextEndpoint(of: load))
     let cache = resolvers[load].cache(of: client)
-    guard
-      let endpoints = balancedEndpoints(for: id, context)
-        ?? clusterIPRoutes(to: service, of: load, at: member, &context)
-        ?? resolvers[load].names[cache].answer(of: service.number, at: now)
+    let routes =
+      balancedEndpoints(for: id, context)
+      ?? clusterIPRoutes(to: service, of: load, at: member, &context)
+    calls[id]?.usesDNS = routes == nil
+    guard let endpoints = routes ?? resolvers[load].names[cache].answer(of: service.number, at: now)
     else {
       guard router != nil else { return context.send(id, to: member) }
       router?.begin(id, of: service, at: member, &context)
@@ -97,10 +100,9 @@ extension ServiceClients {
   }
 
   /// Returns the endpoints behind the ClusterIP of `service`, as the nodes of the member's cluster
-  /// know them. Without an API server they keep their last routes. Returns nil if clients resolve
-  /// endpoints themselves: for headless services and ingresses, from outside of the clusters, and
-  /// when lookups are forwarded.
-  private mutating func clusterIPRoutes(
+  /// know them. Returns nil if clients resolve endpoints themselves: for headless services and
+  /// ingresses, from outside of the clusters, and when lookups are forwarded.
+  func clusterIPRoutes(
     to service: ServiceID, of load: LoadIndex, at member: MemberIndex,
     _ context: inout ClientContext
   ) -> [SiteEndpoints]? {
@@ -111,13 +113,8 @@ extension ServiceClients {
     guard !target.isHeadless, target.routes.isEmpty,
       context.engine.region(of: member) == context.loads[load].plan.region
     else { return nil }
-    guard context.engine.members[member].isUp else {
-      return resolvers[load].lastRoutes[service.number]
-    }
     let cluster = context.loads[load].plan.endpointsIn.map { ClusterID($0) }
-    let endpoints = context.knownEndpoints(of: service, at: member, in: cluster)
-    resolvers[load].lastRoutes[service.number] = endpoints
-    return endpoints
+    return context.routes(to: service, at: member, in: cluster)
   }
 
   /// Answers a lookup from what the member's cluster knows.

@@ -39,20 +39,4 @@ extension ServiceClients {
       context.endpoints.updateLightSite(site, isUp: isUp, counts)
     }
   }
-
-  /// Returns a site of another cluster at which `node` calls `service`, according to the endpoints
-  /// that its cluster has imported. Returns nil if the call stays in the cluster.
-  mutating func importedSite(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
-    -> SiteIndex?
-  {
-    let known = states.importedSites(of: service, from: node, &context)
-    let total = known.reduce(0) { $0 + $1.count }
-    guard total > 0 else { return nil }
-    var number = Int(draws.below(UInt64(total)))
-    let chosen = known.first {
-      number -= $0.count
-      return number < 0
-    }
-    return chosen?.site
-  }
 }

@@ -4,36 +4,37 @@ import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
-// The attempts of a call in a federation, whose client or proxy chooses among the sites.
+// The attempts of a call in a federation of `groups`, and the retries of its client.
 extension ServiceClients {
-  /// Sends the call `id` to one of `endpoints`, preferably at a site that it has not tried.
+  /// Sends the call `id` to one of `endpoints`.
   mutating func callEndpoint(
     _ id: OperationID, to endpoints: [SiteEndpoints], _ context: inout ClientContext
   ) {
     guard let call = calls[id] else { preconditionFailure("an owner does not know its operation") }
     let (load, service) = (context.operations[id].load, resolveAlias(call.service).number)
-    let untried = endpoints.filter { !call.triedSites.contains($0.site) }
-    let choices = untried.isEmpty ? endpoints : untried
-    guard let site = chooseSite(call.service, for: id, from: call.caller, among: choices, &context)
-    else {
+    let hop = MeshHop(
+      source: .client(load), service: service, endpoints: endpoints,
+      member: context.operations[id].member, caller: call.caller,
+      dnsClient: call.usesDNS ? call.client : nil, tried: call.usesDNS ? call.triedSites : [])
+    if call.attempt == 0 { admission?.siteFlows.recordEndpoints(of: hop, for: load) }
+    guard !endpoints.isEmpty else {
       context.operations[id].failure = .noEndpoint
-      calls[id]?.failure = .init(cause: .noEndpoint, service: service)
+      let blocker = blocker(of: hop, inCluster: nil, context)
+      calls[id]?.failure = .init(cause: .noEndpoint, service: service, blocker: blocker)
       return context.finishedOperations.append((id, .failed))
     }
     calls[id]?.endpoints = endpoints
-    calls[id]?.site = site
     calls[id]?.failure = nil
+    calls[id]?.isLost = false
     var attempt = CallAttempt(
-      load: load, service: service, client: call.client, began: context.now, site: SiteIndex(site))
+      load: load, service: service, client: call.client, began: context.now, site: SiteIndex(0))
     (attempt.operation, attempt.number) = (id, call.attempt)
-    send(attempt, &context)
-    if let policy = resolvers[load].retries(of: load, context),
-      policy != ServiceResolver.ambassador || call.attempt == 0
-    {
-      context.schedule(
-        Event.attemptTimeout(id, attempt: call.attempt), for: load,
-        at: context.now + policy.connectTimeout)
-    }
+    let slot = insert(attempt)
+    begin(hop, of: &attempt, slot, &context)
+    guard context.loads[load].plan.retries > 0 else { return }
+    context.schedule(
+      Event.attemptTimeout(id, attempt: call.attempt), for: load,
+      at: context.now + context.loads[load].attemptTimeout)
   }
 
   /// Returns the operation of `attempt`, unless that has ended or has made another attempt.
@@ -48,9 +49,8 @@ extension ServiceClients {
     if let failure = attempt.failure {
       let isRefused = failure.service == attempt.service && failure.cause != .overload
       context.operations[id].failure = isRefused ? .refused : .unavailable
-      return retryOrFail(id, isTimeout: false, &context)
+      return retryOrFail(id, &context)
     }
-    resolvers[attempt.load].chooser.outliers?.succeeded(attempt.site.number)
     let (backend, region) = (
       attempt.backend ?? attempt.server, context.loads[attempt.load].plan.region
     )
@@ -60,62 +60,51 @@ extension ServiceClients {
     context.finishedOperations.append((id, .succeeded))
   }
 
-  mutating func retryOrFail(_ id: OperationID, isTimeout: Bool, _ context: inout ClientContext) {
+  /// Repeats the call `id` if its client has a retry left, and otherwise lets it fail.
+  mutating func retryOrFail(_ id: OperationID, _ context: inout ClientContext) {
     guard let call = calls[id], let site = call.site else { return }
-    let load = context.operations[id].load
-    resolvers[load].chooser.outliers?.failed(site, at: context.now)
-    let policy = resolvers[load].retries(of: load, context)
-    let isAmbassador = policy == ServiceResolver.ambassador
-    if Int(call.attempt) < policy?.retries ?? 0,
-      let endpoints = balancedEndpoints(for: id, context) ?? call.endpoints,
-      !isAmbassador || endpoints.contains(where: { $0.site != site })
-    {
-      calls[id]?.attempt += 1
-      calls[id]?.triedSites.append(site)
-      context.operations[id].failure = nil
-      callEndpoint(id, to: endpoints, &context)
-    } else if !isTimeout || !isAmbassador {
-      let error: RequestFailure = context.loads[load].plan.retries > 0 ? .deadline : .unavailable
+    let (load, member) = (context.operations[id].load, context.operations[id].member)
+    let retries = context.loads[load].plan.retries
+    guard Int(call.attempt) < retries,
+      let endpoints = balancedEndpoints(for: id, context)
+        ?? clusterIPRoutes(to: call.service, of: load, at: member, &context) ?? call.endpoints
+    else {
+      let error: RequestFailure = retries > 0 ? .deadline : .unavailable
       context.operations[id].failure = context.operations[id].failure ?? error
-      context.finishedOperations.append((id, .failed))
+      return context.finishedOperations.append((id, .failed))
     }
+    calls[id]?.attempt += 1
+    calls[id]?.triedSites.append(site)
+    context.operations[id].failure = nil
+    callEndpoint(id, to: endpoints, &context)
   }
 
-  /// Returns the site to which the ingress at `site` routes the call `id` for `backend`.
-  mutating func chooseBackend(
-    _ backend: ServiceID, for id: OperationID, fromIngressAt site: Int,
-    _ context: inout ClientContext
-  ) -> Int? {
+  /// Returns the hop on which the ingress that has `call` passes it to `backend`.
+  mutating func hop(
+    to backend: ServiceID, fromIngressOf call: CallAttempt, _ context: inout ClientContext
+  ) -> MeshHop {
+    let site = call.server.place
     let member = context.federation?.transport.localMembers[ClusterID(site)] ?? MemberIndex(0)
-    let known = context.knownEndpoints(of: backend, at: member, in: nil)
-    return chooseSite(backend, for: id, from: .ingress(site: site), among: known, &context)
+    let hop = MeshHop(
+      source: .ingress(site: site), service: resolveAlias(backend).number,
+      endpoints: context.routes(to: backend, at: member, in: nil) ?? [], member: member)
+    admission?.siteFlows.recordEndpoints(of: hop, for: call.load)
+    return hop
   }
 
-  /// Chooses the cluster or external region that serves the call `id`. If `service` has no ready
-  /// endpoint there, records in the operation how long it has had none.
-  private mutating func chooseSite(
-    _ service: ServiceID, for id: OperationID, from caller: ServiceCaller,
-    among endpoints: [SiteEndpoints], _ context: inout ClientContext
-  ) -> Int? {
-    let target = resolveAlias(service)
-    let load = context.operations[id].load
-    let site = resolvers[load].chooser.choose(
-      target, for: caller, among: endpoints, affinity: services[target].affinity, at: context.now)
-    if admission != nil, calls[id]?.attempt == 0 {
-      // A proxy with outlier detection does not choose at random.
-      let isRandom = resolvers[load].chooser.outliers == nil
-      admission?.siteFlows.recordChoice(
-        among: endpoints.filter { isRandom || $0.site == site }, of: target.number, for: load,
-        from: caller)
-    }
-    guard let site else { return nil }
-    let earlier = context.operations[id].call
+  /// Records that `hop` sends the call `id` to `site`. If the service has no ready endpoint there,
+  /// the operation gets the time for which it has had none.
+  mutating func recordCall(
+    _ id: OperationID, of hop: MeshHop, at site: Int, _ context: inout ClientContext
+  ) {
+    if case .client = hop.source { calls[id]?.site = site }
+    let (service, earlier) = (ServiceID(hop.service), context.operations[id].call)
     let deadFor = context.timeWithoutEndpoints(of: service, at: site) ?? earlier?.deadFor
     context.operations[id].call = (earlier?.service ?? service, deadFor)
-    return site
   }
 
-  /// Records `operation` if it is a measured call. Its `outcome` is nil at the end of the run.
+  /// Records `operation` if it is a measured call. Its `outcome` is nil at the end of the run,
+  /// where a call whose last attempt is already lost has failed.
   mutating func record(
     _ operation: Operation, of call: Call?, outcome: OperationOutcome?,
     _ context: inout ClientContext
@@ -125,8 +114,9 @@ extension ServiceClients {
     }
     let other = CallAttempt.Failure(
       cause: call.site == nil ? .lookup : .timeout, service: resolveAlias(call.service).number)
+    let isLost = call.isLost && Int(call.attempt) == context.loads[operation.load].plan.retries
     let result: CallRecord.Outcome =
-      outcome == nil
+      outcome == nil && !isLost
       ? .pending : outcome == .succeeded ? .answered(pod: nil) : .failed(call.failure ?? other)
     record(
       CallRecord(operation.load, from: operation.intended, to: context.now, result, context.engine),

@@ -8,21 +8,27 @@ import FedsimSimKernel
 // Where a call goes depends on what balancers and proxies believe. Whether it is answered depends
 // on what really runs when it arrives.
 extension ServiceClients {
-  /// Sends `new` from its client to its site.
+  /// Stores a new attempt, and returns its slot.
+  mutating func insert(_ call: CallAttempt) -> UInt32 {
+    let slot = attempts.insert(call)
+    if slot == callers.count {
+      callers.append([])
+      hops.append([])
+    }
+    return slot
+  }
+
+  /// Sends `new` from a user of Kubernetes clusters to its site.
   mutating func send(_ new: CallAttempt, _ context: inout ClientContext) {
     var call = new
-    let slot = attempts.insert(call)
-    if slot == callers.count { callers.append([]) }
+    let slot = insert(call)
     let kept = call.connection.flatMap { connections[$0].route }
     let node =
-      context.looksUpEndpoints
-      ? nil
-      : kept?.entry
-        ?? entryNode(
-          of: call.service, at: call.site, isInside: context.loads[call.load].plan.isInCluster,
-          context)
-    (call.stage, call.entryPlace) = (.atServer, call.site.number)
-    if let node { call.entryPlace = context.endpoints.nodes[node].place }
+      kept?.entry
+      ?? entryNode(
+        of: call.service, at: call.site, isInside: context.loads[call.load].plan.isInCluster,
+        context)
+    (call.stage, call.entryPlace) = (.atServer, context.endpoints.nodes[node].place)
     call.server = .init(service: call.service, place: call.entryPlace)
     if let stall = call.connection.flatMap({ connections[$0].stall }) {
       call.failure = stall.failure
@@ -31,14 +37,13 @@ extension ServiceClients {
     }
     let path = network.paths(of: call.load, to: call.entryPlace).out
     guard let arrival = context.sendCall(on: path) else {
-      return drop(&call, slot, context.looksUpEndpoints ? .unreachable : .noSite, &context)
+      return drop(&call, slot, .noSite, &context)
     }
-    guard let node else { return schedule(&call, slot, at: arrival, &context) }
     enter(&call, slot, at: node, keptPod: kept?.pod, after: arrival - context.now, &context)
   }
 
   /// Returns the node to which the load balancer of `site` passes a call.
-  private mutating func entryNode(
+  mutating func entryNode(
     of service: Int, at site: SiteIndex, isInside: Bool, _ context: ClientContext
   ) -> NodeIndex {
     let nodes = balancers.entryNodes(of: service, at: site, isInside: isInside, context)
@@ -55,6 +60,7 @@ extension ServiceClients {
     case .atCaller:
       guard answers(call.server, context) else { return drop(&call, slot, .deadPod, &context) }
       callNextDependency(&call, slot, &context)
+    case .atProxy: retry(&call, slot, &context)
     case .committing:
       guard let pod = call.server.pod else { preconditionFailure("a site cannot commit") }
       commit(&call, slot, at: pod, &context)
@@ -85,18 +91,22 @@ extension ServiceClients {
       // kube-proxy drops the packets of a node that has no pod.
       if pod == nil { return drop(&call, slot, .noEndpoint, &context) }
     }
-    // The entry prefers the pods of its own cluster.
-    pod = pod ?? choosePod(of: service, from: node, &context)
-    guard let pod = pod ?? chooseImportedPod(of: service, from: node, &context) else {
-      fail(&call, .noEndpoint, context)
+    // For users outside of the clusters, the entry prefers the pods of its own cluster.
+    let isInside = context.loads[call.load].plan.isInCluster
+    if pod == nil, !isInside { pod = choosePod(of: service, from: node, &context) }
+    let hop = pod == nil ? hop(to: service, from: node, &context) : nil
+    if let hop, !hop.endpoints.isEmpty {
+      return begin(hop, of: &call, slot, after: delay, &context)
+    }
+    if pod == nil, isInside { pod = choosePod(of: service, from: node, &context) }
+    guard let pod else {
+      fail(&call, slot, .noEndpoint, on: hop, context)
       return respond(&call, slot, after: delay, &context)
     }
     if let id = call.connection, keptPod == nil {
       connections.open(id, on: .init(site: call.site, entry: node, pod: pod), at: context.now)
     }
-    let place = context.endpoints.place(ofPod: pod)
-    forward(
-      &call, slot, to: .init(service: service, place: place, pod: pod), after: delay, &context)
+    forward(&call, slot, to: pod, of: service, after: delay, &context)
   }
 
   private mutating func choosePod(
@@ -108,26 +118,28 @@ extension ServiceClients {
     return context.endpoints.choosePod(of: service, from: node, &draws)
   }
 
-  /// Returns a pod in another cluster, if the endpoints that `node` has imported lead there. The
-  /// call enters that cluster as through a gateway, whose node chooses the pod.
-  private mutating func chooseImportedPod(
-    of service: Int, from node: NodeIndex, _ context: inout ClientContext
-  ) -> PodIndex? {
-    importedSite(of: service, from: node, &context).flatMap { site in
-      choosePod(
-        of: service, from: entryNode(of: service, at: site, isInside: true, context), &context)
-    }
+  private mutating func forward(
+    _ call: inout CallAttempt, _ slot: UInt32, to pod: PodIndex, of service: Int,
+    after delay: SimDuration = .zero, _ context: inout ClientContext
+  ) {
+    let place = context.endpoints.place(ofPod: pod)
+    forward(
+      &call, slot, to: .init(service: service, place: place, pod: pod),
+      on: network.path(from: call.server.place, to: place), after: delay, &context)
   }
 
-  private mutating func forward(
-    _ call: inout CallAttempt, _ slot: UInt32, to server: CallAttempt.Server,
-    after delay: SimDuration = .zero,
-    _ context: inout ClientContext
+  /// Sends the request over `path` to `server`, after `delay`.
+  mutating func forward(
+    _ call: inout CallAttempt, _ slot: UInt32, to server: CallAttempt.Server, on path: PathID,
+    after delay: SimDuration, _ context: inout ClientContext
   ) {
-    let path = network.path(from: call.server.place, to: server.place)
     (call.stage, call.server) = (.atServer, server)
     guard let arrival = context.sendCall(on: path) else {
-      return drop(&call, slot, answers(server, context) ? .unreachable : .deadPod, &context)
+      let isDead = server.pod != nil && !answers(server, context)
+      return drop(&call, slot, isDead ? .deadPod : .unreachable, &context)
+    }
+    guard spend(arrival - context.now, inHopOf: slot) else {
+      return drop(&call, slot, .timeout, &context)
     }
     schedule(&call, slot, at: arrival + delay, &context)
   }
@@ -141,18 +153,19 @@ extension ServiceClients {
     _ call: inout CallAttempt, _ slot: UInt32, _ context: inout ClientContext
   ) {
     let server = call.server
+    let retries = currentHop(of: slot).map { hops[Int(slot)][$0].tried.count - 1 } ?? 0
     if !answers(server, context) {
       // A machine without power is silent, whereas a running one refuses the connection.
       if let pod = server.pod, !context.endpoints.nodes[context.endpoints.pods[pod].node].hasPower {
         return drop(&call, slot, .deadPod, &context)
       }
-      fail(&call, .deadPod, context)
+      fail(&call, slot, .deadPod, context)
     } else if let pod = server.pod, context.endpoints.pods[pod].isFaulty {
-      fail(&call, .badVersion, context)
+      fail(&call, slot, .badVersion, context)
     } else if let pod = server.pod, !states.takesWrites(pod, of: server.service) {
       return drop(&call, slot, .noLeader, &context)
-    } else if admission?.admits(call, network, context.queues) == false {
-      fail(&call, .overload, context)
+    } else if admission?.admits(call, retries: retries, network, context.queues) == false {
+      fail(&call, slot, .overload, context)
     }
     callNextDependency(&call, slot, &context)
   }
@@ -164,7 +177,7 @@ extension ServiceClients {
     let (server, made) = (call.server, call.server.callsMade)
     guard call.failure == nil else { return respond(&call, slot, &context) }
     let service: Int
-    var next: CallAttempt.Server?
+    var (hop, next): (MeshHop?, PodIndex?)
     let (count, isProxy) = (
       services[server.service].dependencies.count, services[server.service].isProxy
     )
@@ -172,30 +185,27 @@ extension ServiceClients {
       service =
         services[server.service].dependencies[isProxy ? Int(draws.below(UInt64(count))) : made]
       let node = context.endpoints.pods[pod].node
-      let imported = chooseImportedPod(of: service, from: node, &context)
-      next = (imported ?? choosePod(of: service, from: node, &context)).map {
-        .init(service: service, place: context.endpoints.place(ofPod: $0), pod: $0)
-      }
-    } else if let id = call.operation, made == 0, callers[Int(slot)].isEmpty,
+      hop = self.hop(to: service, from: node, &context)
+      if hop == nil { next = choosePod(of: service, from: node, &context) }
+    } else if call.operation != nil, made == 0, callers[Int(slot)].isEmpty,
       let backend = resolvers[call.load].backends[ServiceID(server.service)]
     {
       service = resolveAlias(backend).number
-      next = chooseBackend(backend, for: id, fromIngressAt: server.place, &context).map {
-        .init(service: service, place: $0)
-      }
+      hop = self.hop(to: backend, fromIngressOf: call, &context)
     } else if let pod = server.pod, services[server.service].replication != nil {
       call.writeTime = context.now
       return commit(&call, slot, at: pod, &context)
     } else {
       return respond(&call, slot, &context)
     }
-    guard let next else {
-      fail(&call, .noEndpoint, of: service, context)
+    guard next != nil || hop?.endpoints.isEmpty == false else {
+      fail(&call, slot, .noEndpoint, of: service, on: hop, context)
       return respond(&call, slot, &context)
     }
     call.server.callsMade += 1
     callers[Int(slot)].append(call.server)
-    forward(&call, slot, to: next, &context)
+    if let hop { begin(hop, of: &call, slot, &context) }
+    if let next { forward(&call, slot, to: next, of: service, &context) }
   }
 
   /// Sends the server's response or error to the pod that called it, or back to the client.
@@ -204,23 +214,29 @@ extension ServiceClients {
     _ context: inout ClientContext
   ) {
     let (server, now) = (call.server, context.now)
-    var delay = wait
-    let caller = callers[Int(slot)].popLast()
-    if caller != nil || server.pod != nil {
-      let path = network.path(from: server.place, to: caller?.place ?? call.entryPlace)
-      guard let arrival = context.sendCall(on: path) else {
+    let caller = callers[Int(slot)].last
+    let back = network.paths(of: call.load, to: call.entryPlace).back
+    let isAtEntry = caller == nil && server.pod == nil
+    let path =
+      isAtEntry ? back : network.path(from: server.place, to: caller?.place ?? call.entryPlace)
+    guard let arrival = context.sendCall(on: path) else {
+      return drop(&call, slot, .unreachable, &context)
+    }
+    guard spend(arrival - now, inHopOf: slot) else { return drop(&call, slot, .timeout, &context) }
+    var end = arrival + wait
+    if endTry(of: &call, slot, at: end, &context) { return }
+    if let caller {
+      callers[Int(slot)].removeLast()
+      (call.stage, call.server, call.backend) = (.atCaller, caller, server)
+      return schedule(&call, slot, at: end, &context)
+    }
+    if !isAtEntry {
+      guard let arrival = context.sendCall(on: back) else {
         return drop(&call, slot, .unreachable, &context)
       }
-      delay += arrival - now
+      end = end + (arrival - now)
     }
-    if let caller {
-      (call.stage, call.server, call.backend) = (.atCaller, caller, server)
-      return schedule(&call, slot, at: now + delay, &context)
-    }
-    guard let arrival = context.sendCall(on: network.paths(of: call.load, to: call.entryPlace).back)
-    else { return drop(&call, slot, .unreachable, &context) }
     call.stage = .atClient
-    let end = arrival + delay
     // Nothing can happen to a user's answer any more, so it needs no event.
     guard call.operation == nil, call.failure == nil, end <= min(call.deadline, context.engine.end)
     else { return schedule(&call, slot, at: end, &context) }
@@ -233,18 +249,21 @@ extension ServiceClients {
     _ call: inout CallAttempt, _ slot: UInt32, at time: SimTime, _ context: inout ClientContext
   ) {
     if time > call.deadline {
-      fail(&call, .timeout, context)
+      fail(&call, slot, .timeout, context)
       call.stage = .atClient
     }
     attempts[slot] = call
     context.schedule(Event.hop(slot), for: call.load, at: min(time, call.deadline))
   }
 
-  /// Ends the way of an attempt that gets no response, so that its client waits for the timeout.
+  /// Ends the way of an attempt that gets no response, so that its proxy or its client waits for
+  /// the timeout.
   mutating func drop(
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, _ context: inout ClientContext
   ) {
-    fail(&call, cause, context)
+    fail(&call, slot, cause, context)
+    if let id = call.operation { calls[id]?.failure = call.failure }
+    if waitForProxy(&call, slot, &context) { return }
     if let id = call.connection, cause != .noLeader, callers[Int(slot)].isEmpty,
       call.server.service == call.service
     {
@@ -261,32 +280,14 @@ extension ServiceClients {
     guard let id = call.operation else {
       return schedule(&call, slot, at: .distantFuture, &context)
     }
-    calls[id]?.failure = call.failure
+    calls[id]?.isLost = true
     release(slot)
   }
 
   private mutating func release(_ slot: UInt32) {
     _ = attempts.remove(slot)
     if !callers[Int(slot)].isEmpty { callers[Int(slot)].removeAll(keepingCapacity: true) }
-  }
-
-  /// Records the first failure of `call`, at its server unless another `service` is given.
-  private func fail(
-    _ call: inout CallAttempt, _ cause: CallFailure, of service: Int? = nil,
-    _ context: ClientContext
-  ) {
-    guard call.failure == nil else { return }
-    let service = service ?? call.server.service
-    if let misdirection = balancers.misdirection(of: call, states, context) {
-      call.failure = .init(cause: misdirection, service: call.service)
-    } else {
-      let isVacant =
-        states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
-      call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
-    }
-    guard !context.looksUpEndpoints else { return }
-    let found = blocker(of: call, context)
-    call.failure?.blocker = found
+    if !hops[Int(slot)].isEmpty { hops[Int(slot)].removeAll(keepingCapacity: true) }
   }
 }
 

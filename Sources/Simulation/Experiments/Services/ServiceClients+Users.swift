@@ -105,7 +105,8 @@ extension ServiceClients {
       guard let attempt = attempts[UInt32(slot)], attempt.operation == nil,
         attempt.began >= context.engine.measuredFrom
       else { continue }
-      let isLast = attempt.number == context.loads[attempt.load].plan.retries
+      let isLast =
+        attempt.number == context.loads[attempt.load].plan.retries && attempt.stage != .atProxy
       let outcome = (isLast ? attempt.failure : nil).map(CallRecord.Outcome.failed) ?? .pending
       record(
         CallRecord(attempt.load, from: attempt.began, to: context.now, outcome, context.engine),

@@ -9,16 +9,18 @@ import FedsimSimKernel
 /// Every call takes one path (`+Path`): the client, a global balancer, a site's entry, a pod and
 /// the pod's dependencies. In a federation a call is an `Operation`, because it may begin with a
 /// request to a cluster (`+Lookups`). The users of Kubernetes clusters need none (`+Users`).
-/// `LoadBalancers` and `ConnectionPools` decide where a call goes, and `ServiceStates` and
-/// `Admission` decide whether it is answered.
+/// `LoadBalancers`, `ConnectionPools` and `ServiceMesh` decide where a call goes, and
+/// `ServiceStates` and `Admission` decide whether it is answered.
 struct ServiceClients: ClientKind {
   enum Event: EventPayload {
     /// A user of a service in Kubernetes clusters is due to start a call.
     case arrival(LoadIndex)
     /// The attempt in this slot has reached its next stage.
     case hop(UInt32)
-    /// The timeout of a proxy or client for this attempt of an operation has expired.
+    /// The client's timeout for this attempt of an operation has expired.
     case attemptTimeout(OperationID, attempt: UInt8)
+    /// A proxy has waited in vain for a site.
+    case proxyTimeout(chooser: Int32, service: Int32, site: Int32)
     /// The health check with this index is due to act.
     case check(Int)
     /// What follows from the pods and the network is brought up to date.
@@ -46,11 +48,14 @@ struct ServiceClients: ClientKind {
   var attempts: Slab<CallAttempt> = Slab()
   /// For each slot of `attempts`, the servers that wait for a dependency, outermost first.
   var callers: [[CallAttempt.Server]] = []
+  /// For each slot, the hops through discovery that have not ended, outermost first.
+  var hops: [[MeshHop]] = []
   /// The random choices of load balancers and of kube-proxy.
   var draws: Draws
 
   var states: ServiceStates
   var balancers: LoadBalancers
+  var mesh: ServiceMesh
   var connections: ConnectionPools = ConnectionPools()
   var capacity: ServiceCapacity
   /// What rejects the calls above a `podRate`; nil if no service has one.
@@ -66,12 +71,8 @@ struct ServiceClients: ClientKind {
     states = ServiceStates(network, context)
     capacity = ServiceCapacity(services, network)
     admission = Admission(context.engine.plan)
-    for load in context.loads {
-      resolvers.append(
-        ServiceResolver(
-          load, places: context.isFederated ? context.engine.siteStations : network.places,
-          context.engine))
-    }
+    mesh = ServiceMesh(network, context)
+    for load in context.loads { resolvers.append(ServiceResolver(load, context.engine)) }
     if context.looksUpEndpoints, let system = context.engine.plan.federation?.system,
       system.forwardsLookups
     {
@@ -92,7 +93,9 @@ struct ServiceClients: ClientKind {
     case .arrival(let load): beginUserCall(of: load, &context)
     case .hop(let slot): advance(slot, &context)
     case .attemptTimeout(let id, let attempt):
-      if calls[id]?.attempt == attempt { retryOrFail(id, isTimeout: true, &context) }
+      if calls[id]?.attempt == attempt { retryOrFail(id, &context) }
+    case .proxyTimeout(let chooser, let service, let site):
+      mesh.choosers[Int(chooser)].recordFailure(of: Int(service), at: Int(site), context.now)
     case .check(let index): balancers.runCheck(index, .wake, states, &context)
     case .refresh: refresh(&context)
     case .replicasAffected:
@@ -141,7 +144,8 @@ struct ServiceClients: ClientKind {
   private mutating func updateDemand(haveChanged: Bool, _ context: inout ClientContext) {
     guard admission != nil else { return }
     let routing = CallRouting(
-      resolvers: resolvers, states: states, balancers: balancers, connections: connections)
+      resolvers: resolvers, states: states, balancers: balancers, mesh: mesh,
+      connections: connections)
     admission?.update(routing, haveChanged: haveChanged, &context)
   }
 

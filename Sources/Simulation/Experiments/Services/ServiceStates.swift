@@ -22,7 +22,7 @@ struct ServiceStates: Sendable {
   let services: [ServicePlan]
   let network: CallNetwork
   /// Whether a federation exports each service of the Kubernetes clusters.
-  private let isExported: [Bool]
+  let isExported: [Bool]
   /// The database of each service; nil for one without replication.
   var databases: [Database?]
   /// By service, the state of each site; empty unless a load calls it in Kubernetes clusters.
@@ -107,29 +107,6 @@ struct ServiceStates: Sendable {
   {
     databases[service].map { [$0.primary(for: node)].compactMap(\.self) }
       ?? context.endpoints.routes(to: service, from: node)
-  }
-
-  /// Returns the numbers of endpoints of `service` that the cluster of `node` has imported, by
-  /// site. The site is nil for the endpoints in that cluster itself. A routing that prefers nearby
-  /// pods uses other clusters only if that one has none.
-  func importedSites(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
-    -> [(site: SiteIndex?, count: Int)]
-  {
-    guard isExported[service], services[service].replication == nil else { return [] }
-    if [.zone, .region].contains(services[service].routing),
-      !context.endpoints.routes(to: service, from: node).isEmpty
-    {
-      return []
-    }
-    let table = context.endpoints
-    let own = table.groups[table.sites[table.nodes[node].site].cluster]
-    guard let member = context.federation?.transport.localMembers[own],
-      context.engine.members[member].isUp
-    else { return [] }
-    return context.knownEndpoints(of: ServiceID(service), at: member, in: nil).map { known in
-      let site = table.sites.firstIndex { table.group(of: $0)?.number == known.site }
-      return (known.site == own.number ? nil : site, known.count)
-    }
   }
 
   /// Returns whether `pod` answers a call from `place`.

@@ -1,5 +1,6 @@
 import FedsimFederation
 import FedsimPlans
+import FedsimRaftHost
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -34,6 +35,13 @@ extension Engine {
   }
 }
 
+/// A service as the nodes of one cluster call it, in `only` one cluster or in all.
+struct DiscoveredRoute: Hashable, Sendable {
+  let service: ServiceID
+  let from: ClusterID
+  let only: ClusterID?
+}
+
 extension ClientContext {
   /// Returns how many endpoints of `service` are really serving at `site`.
   func readyEndpoints(of service: ServiceID, at site: Int) -> Int {
@@ -42,11 +50,11 @@ extension ClientContext {
     return federation?.ready[engine.resolveAlias(service)][ClusterID(site)] ?? 0
   }
 
-  /// Returns whether `service` has a ready endpoint anywhere.
-  func hasReadyEndpoint(_ service: ServiceID) -> Bool {
+  /// Returns the sites at which `service` really has a ready endpoint.
+  func servingSites(of service: ServiceID) -> [Int] {
     let outside = engine.plan.federation?.services[engine.resolveAlias(service)].outside ?? []
     let sites = Array(0..<engine.groups.count) + outside.map { engine.groups.count + $0 }
-    return sites.contains { readyEndpoints(of: service, at: $0) > 0 }
+    return sites.filter { readyEndpoints(of: service, at: $0) > 0 }
   }
 
   /// Returns for how long `service` has had no ready endpoint at `site`; nil if it has one.
@@ -56,6 +64,18 @@ extension ClientContext {
       site < engine.groups.count
       ? federation?.pods.emptySince[engine.resolveAlias(service)][ClusterID(site)] : nil
     return now - (since ?? engine.disruptions.faultStart[engine.region(ofSite: site)] ?? now)
+  }
+
+  /// Returns the endpoints to which the nodes beside `member` route `service`, in one `cluster` or
+  /// in all. While it is down they keep their last routes; nil if they have had none.
+  mutating func routes(to service: ServiceID, at member: MemberIndex, in cluster: ClusterID?)
+    -> [SiteEndpoints]?
+  {
+    let key = DiscoveredRoute(service: service, from: engine.cluster(of: member), only: cluster)
+    guard engine.members[member].isUp else { return lastRoutes[key] }
+    let endpoints = knownEndpoints(of: service, at: member, in: cluster)
+    lastRoutes[key] = endpoints
+    return endpoints
   }
 
   /// Returns the endpoints of `service` as `member` knows them, in one `cluster` or in all.

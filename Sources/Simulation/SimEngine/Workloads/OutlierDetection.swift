@@ -1,34 +1,47 @@
 import FedsimSimKernel
 
-/// The hosts that a proxy leaves out, by its own calls: one that failed several times in a row is
-/// left out for a while, longer each time.
+/// The hosts that a proxy has ejected because its own calls to them failed.
+///
+/// The constants are the defaults of Envoy's outlier detection, except that any share of the hosts
+/// can be ejected (`max_ejection_percent` is 100).
 public struct OutlierDetection: Sendable {
-  /// Failures in a row that cost a host its place, and for how long at first (Envoy's defaults).
-  public static let errorsInARow = 5
-  public static let baseEjection = SimDuration.seconds(30)
+  /// `consecutive_5xx`, `base_ejection_time` and `interval`.
+  private static let errorsInARow: Int = 5
+  private static let baseEjection: SimDuration = .seconds(30)
+  private static let interval: SimDuration = .seconds(10)
+  /// The multiple of the base time that reaches `max_ejection_time`, which is 300 s.
+  private static let highestMultiple: Int64 = 10
 
   private struct Host: Sendable {
-    var errors = 0
-    var ejections: Int64 = 0
-    var outUntil = SimTime.zero
+    var errors: Int = 0
+    /// The length of its last ejection, in multiples of the base time.
+    var multiple: Int64 = 0
+    var ejectedUntil: SimTime = .zero
   }
-  private var hosts: [Host]
 
-  /// For hosts 0 ..< `count`, all in their place.
-  public init(count: Int) { hosts = Array(repeating: Host(), count: count) }
+  /// The hosts that have ever failed. Never iterated.
+  private var hosts: [Int: Host] = [:]
 
-  public func isEjected(_ host: Int, at now: SimTime) -> Bool { now < hosts[host].outUntil }
+  public init() {}
 
-  public mutating func succeeded(_ host: Int) { hosts[host].errors = 0 }
+  public func isEjected(_ host: Int, at now: SimTime) -> Bool {
+    now < hosts[host]?.ejectedUntil ?? .zero
+  }
 
-  /// A tenth of all hosts is left out at most, but one always.
+  public mutating func succeeded(_ host: Int) { hosts[host]?.errors = 0 }
+
+  /// Ejects `host` at its fifth consecutive failure. Each ejection is longer than the last by the
+  /// base time, and each interval without an ejection takes that much off again.
   public mutating func failed(_ host: Int, at now: SimTime) {
-    hosts[host].errors += 1
-    guard hosts[host].errors >= Self.errorsInARow, !isEjected(host, at: now),
-      hosts.count(where: { now < $0.outUntil }) < max(1, hosts.count / 10)
-    else { return }
-    hosts[host].errors = 0
-    hosts[host].ejections += 1
-    hosts[host].outUntil = now + Self.baseEjection * hosts[host].ejections
+    guard !isEjected(host, at: now) else { return }
+    var own = hosts[host] ?? Host()
+    own.errors += 1
+    if own.errors == Self.errorsInARow {
+      let intervals = (now - own.ejectedUntil).nanoseconds / Self.interval.nanoseconds
+      own.multiple = min(max(0, own.multiple - intervals) + 1, Self.highestMultiple)
+      own.ejectedUntil = now + Self.baseEjection * own.multiple
+      own.errors = 0
+    }
+    hosts[host] = own
   }
 }

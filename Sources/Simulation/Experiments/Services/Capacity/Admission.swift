@@ -8,6 +8,7 @@ struct CallRouting {
   let resolvers: IndexedTable<LoadIndex, ServiceResolver>
   let states: ServiceStates
   let balancers: LoadBalancers
+  let mesh: ServiceMesh
   let connections: ConnectionPools
 }
 
@@ -16,11 +17,13 @@ struct CallRouting {
 /// It keeps the demand in `ServerQueues` up to date. A server whose queue is full then rejects the
 /// share of its calls that exceeds its capacity, however few calls are simulated.
 struct Admission: Sendable {
-  /// The calls from one load that reach one service in the same attempt.
+  /// The calls from one load that reach one service in the same attempt, and after the same
+  /// number of retries by their proxy.
   private struct Stream: Hashable, Sendable {
     let load: LoadIndex
     let service: Int
     let attempt: UInt8
+    let retries: Int
   }
 
   /// The rate of a load's calls.
@@ -64,14 +67,16 @@ struct Admission: Sendable {
   }
 
   /// Returns whether the server of `call` takes it. Rejections are evenly spaced in each stream.
-  mutating func admits(_ call: CallAttempt, _ network: CallNetwork, _ queues: ServerQueues) -> Bool
-  {
+  mutating func admits(
+    _ call: CallAttempt, retries: Int, _ network: CallNetwork, _ queues: ServerQueues
+  ) -> Bool {
     let server =
       call.server.pod?.number
       ?? SiteFlows.server(of: call.server.service, at: call.server.place, network)
     let share = queues.admittedShare(of: server)
     guard share < 1 else { return true }
-    let stream = Stream(load: call.load, service: call.server.service, attempt: call.number)
+    let stream = Stream(
+      load: call.load, service: call.server.service, attempt: call.number, retries: retries)
     let due = excess[stream, default: 0.5] + 1 - share
     excess[stream] = due < 1 ? due : due - 1
     return due < 1
@@ -93,16 +98,14 @@ struct Admission: Sendable {
     else { return }
     nextUpdate = context.now + Self.updateInterval
     let services = clients.states.services
-    var builder = PodFlows(clients.states, clients.balancers)
+    var builder = PodFlows(clients.states, clients.balancers, clients.mesh)
     for load in rates.indices where rates[load].applied > 0 {
       let (plan, called) = (context.loads[load].plan, clients.resolvers[load].services)
       let rate = rates[load].applied / Double(called.count)
       for (position, named) in called.enumerated() {
         let service = services[named].alias ?? named
-        var retries = plan.retries
         let sources: [CallFlows.Branch]
         if context.looksUpEndpoints {
-          retries = clients.resolvers[load].retries(of: load, context)?.retries ?? 0
           sources = [(siteFlows.flow(of: load, to: service, clients, &builder.flows, context), 1)]
         } else if plan.keepsConnections(to: services[service]) {
           let flow = cohorts[load][position].flow(
@@ -113,7 +116,7 @@ struct Admission: Sendable {
           sources = builder.newConnections(of: load, to: service, &context)
         }
         for (flow, share) in sources {
-          builder.flows.addSource(flow, rate: rate * share, retries: retries)
+          builder.flows.addSource(flow, rate: rate * share, retries: plan.retries)
         }
       }
     }

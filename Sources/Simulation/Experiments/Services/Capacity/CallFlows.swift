@@ -10,6 +10,17 @@ struct CallFlows {
     let capacity: Double
     /// The flows into which it sends each call, one after the other; nil if it answers with errors.
     let dependencies: [Int]?
+
+    func scaled(by factor: Double) -> Target {
+      Target(server: server, share: share * factor, capacity: capacity, dependencies: dependencies)
+    }
+  }
+
+  /// The flow in which a proxy repeats the calls that the targets of another flow reject.
+  struct Retry {
+    let flow: Int
+    /// Whether it also repeats the calls that reach no target.
+    let includesLostCalls: Bool
   }
 
   /// A part of a flow that continues as another flow.
@@ -19,6 +30,14 @@ struct CallFlows {
   private struct Flow {
     let targets: [Target]
     let branches: [Branch]
+    let retry: Retry?
+
+    /// Returns the flow of the retries and its share of the calls; nil if there are no retries.
+    func retries(admitting admitted: [Double]) -> Branch? {
+      guard let retry else { return nil }
+      let reached = retry.includesLostCalls ? 1 : targets.reduce(0) { $0 + $1.share }
+      return (retry.flow, max(0, targets.reduce(reached) { $0 - $1.share * admitted[$1.server] }))
+    }
   }
 
   private struct Source {
@@ -36,9 +55,9 @@ struct CallFlows {
   private var sources: [Source] = []
 
   /// Adds a flow, and returns its number.
-  mutating func add(targets: [Target] = [], branches: [Branch] = []) -> Int {
+  mutating func add(targets: [Target] = [], branches: [Branch] = [], retry: Retry? = nil) -> Int {
     precondition(branches.allSatisfy { $0.flow < flows.count }, "a flow leads to a later one")
-    flows.append(Flow(targets: targets, branches: branches))
+    flows.append(Flow(targets: targets, branches: branches, retry: retry))
     return flows.count - 1
   }
 
@@ -77,6 +96,9 @@ struct CallFlows {
         let own = target.share * admitted[target.server]
         success += target.dependencies?.reduce(own) { $0 * successes[$1] } ?? 0
       }
+      if let (next, share) = flow.retries(admitting: admitted) {
+        success += share * successes[next]
+      }
       successes.append(success)
     }
     var rates = flows.map { _ in 0.0 }
@@ -90,6 +112,9 @@ struct CallFlows {
     var utilizations = admitted.map { _ in 0.0 }
     for number in flows.indices.reversed() where rates[number] > 0 {
       for (flow, share) in flows[number].branches { rates[flow] += rates[number] * share }
+      if let (flow, share) = flows[number].retries(admitting: admitted) {
+        rates[flow] += rates[number] * share
+      }
       for target in flows[number].targets {
         guard let dependencies = target.dependencies else { continue }
         var rate = rates[number] * target.share

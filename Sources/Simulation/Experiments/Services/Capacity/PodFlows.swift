@@ -13,7 +13,7 @@ struct PodFlows {
     let routes: EndpointTable.RouteKey
     /// The primary that the node calls; nil unless the service is a database.
     let primary: PodIndex?
-    let isDependency: Bool
+    let isInside: Bool
   }
 
   private struct Entry: Hashable {
@@ -25,13 +25,15 @@ struct PodFlows {
   var flows: CallFlows = CallFlows()
   private let states: ServiceStates
   private let balancers: LoadBalancers
+  private let mesh: ServiceMesh
   /// The flows that have been added. Never iterated.
   private var flowsByOrigin: [Origin: Int] = [:]
   private var flowsByEntry: [Entry: Int] = [:]
 
-  init(_ states: ServiceStates, _ balancers: LoadBalancers) {
+  init(_ states: ServiceStates, _ balancers: LoadBalancers, _ mesh: ServiceMesh) {
     self.states = states
     self.balancers = balancers
+    self.mesh = mesh
   }
 
   /// Returns the flows of the new connections from `load` to `service`, one for each site.
@@ -57,7 +59,7 @@ struct PodFlows {
     let own = context.endpoints.pods[pod]
     let works = !own.isFaulty && states.takesWrites(pod, of: service)
     var dependencies = states.services[service].dependencies.map {
-      flow(of: $0, from: own.node, isDependency: true, &context)
+      flow(of: $0, from: own.node, isInside: true, &context)
     }
     if states.services[service].isProxy {
       let each = states.services[service].shareOfEachDependency
@@ -86,7 +88,7 @@ struct PodFlows {
         targets += self.targets(among: pods, of: service, from: node, share: share, &context)
         continue
       }
-      let flow = flow(of: service, from: node, isDependency: false, &context)
+      let flow = flow(of: service, from: node, isInside: entry.isInside, &context)
       if let index = branches.firstIndex(where: { $0.flow == flow }) {
         branches[index].share += share
       } else {
@@ -101,32 +103,42 @@ struct PodFlows {
   /// Returns the flow of the calls that `node` makes to `service`, or passes on as an entry. An
   /// entry uses the endpoints of other clusters only if its own has none.
   private mutating func flow(
-    of service: Int, from node: NodeIndex, isDependency: Bool, _ context: inout ClientContext
+    of service: Int, from node: NodeIndex, isInside: Bool, _ context: inout ClientContext
   ) -> Int {
     let origin = Origin(
       service: service, routes: context.endpoints.routeKey(to: service, from: node),
-      primary: states.databases[service]?.primary(for: node), isDependency: isDependency)
+      primary: states.databases[service]?.primary(for: node), isInside: isInside)
     if let known = flowsByOrigin[origin] { return known }
     let pods = states.candidates(of: service, from: node, &context)
-    let imported =
-      isDependency || pods.isEmpty ? states.importedSites(of: service, from: node, &context) : []
-    let total = Double(imported.reduce(0) { $0 + $1.count })
-    var ownShare = 1.0
-    var targets: [CallFlows.Target] = []
-    for case (let site?, let count) in imported {
-      guard let gateway = context.endpoints.sites[site].runningNodes.first else {
-        ownShare -= Double(count) / total
-        continue
+    let known =
+      isInside || pods.isEmpty ? states.discoveredEndpoints(of: service, from: node, &context) : nil
+    var tries: [[CallFlows.Target]] = []
+    if let known {
+      for shares in mesh.shares(of: service, from: .node(node), among: known, context) {
+        tries.append(
+          shares.flatMap {
+            targets(in: ClusterID($0), of: service, from: node, share: $1, &context)
+          })
       }
-      let remote = states.candidates(of: service, from: gateway, &context)
-      let share = remote.isEmpty ? 0 : Double(count) / total
-      ownShare -= share
-      targets += self.targets(among: remote, of: service, from: node, share: share, &context)
+    } else {
+      tries = [targets(among: pods, of: service, from: node, share: 1, &context)]
     }
-    targets += self.targets(among: pods, of: service, from: node, share: ownShare, &context)
-    let flow = flows.add(targets: targets)
+    let flow = mesh.addFlow(ofTries: tries, to: &flows)
     flowsByOrigin[origin] = flow
     return flow
+  }
+
+  /// Divides `share` among the pods in `cluster` that a call from `node` can be routed to.
+  private mutating func targets(
+    in cluster: ClusterID, of service: Int, from node: NodeIndex, share: Double,
+    _ context: inout ClientContext
+  ) -> [CallFlows.Target] {
+    let gateway = context.endpoints.gateway(of: cluster)
+    let chooser =
+      cluster == context.endpoints.group(of: node)
+      ? node : gateway.flatMap { context.endpoints.sites[$0].runningNodes.first }
+    let pods = chooser.map { states.candidates(of: service, from: $0, &context) } ?? []
+    return targets(among: pods, of: service, from: node, share: share, &context)
   }
 
   /// Divides `share` evenly among `pods`, and returns the parts that reach a pod that answers.

@@ -4,7 +4,7 @@ import FedsimSimEngine
 import FedsimSimKernel
 
 /// Builds the `CallFlows` of a federation without Kubernetes clusters. Its clients choose among the
-/// sites that their lookups return, so the latest choice of each load stands for all of its calls.
+/// sites that their lookups return, so the latest lookup of each load stands for all of its calls.
 struct SiteFlows: Sendable {
   private struct Key: Hashable, Sendable {
     let load: LoadIndex
@@ -13,19 +13,17 @@ struct SiteFlows: Sendable {
     let ingress: Int?
   }
 
-  /// The sites among which each latest choice was made. Never iterated.
-  private var choices: [Key: [SiteEndpoints]] = [:]
+  /// The sites that each latest lookup returned. Never iterated.
+  private var lookups: [Key: [SiteEndpoints]] = [:]
 
   /// Returns the number in `ServerQueues` of the endpoints of `service` at `site`.
   static func server(of service: Int, at site: Int, _ network: CallNetwork) -> Int {
     service * network.places.count + site
   }
 
-  mutating func recordChoice(
-    among sites: [SiteEndpoints], of service: Int, for load: LoadIndex, from caller: ServiceCaller
-  ) {
-    let ingress: Int? = if case .ingress(let site) = caller { site } else { nil }
-    choices[Key(load: load, service: service, ingress: ingress)] = sites
+  mutating func recordEndpoints(of hop: MeshHop, for load: LoadIndex) {
+    let ingress: Int? = if case .ingress(let site) = hop.source { site } else { nil }
+    lookups[Key(load: load, service: hop.service, ingress: ingress)] = hop.endpoints
   }
 
   /// Adds the flow of the calls from `load` to `service` to `flows`, and returns its number.
@@ -33,13 +31,25 @@ struct SiteFlows: Sendable {
     of load: LoadIndex, to service: Int, from ingress: Int? = nil,
     _ clients: borrowing CallRouting, _ flows: inout CallFlows, _ context: ClientContext
   ) -> Int {
-    let (services, network) = (clients.states.services, clients.states.network)
-    let chosen = choices[Key(load: load, service: service, ingress: ingress)] ?? []
-    let total = Double(max(1, chosen.reduce(0) { $0 + $1.count }))
+    let known = lookups[Key(load: load, service: service, ingress: ingress)] ?? []
+    let source: MeshHop.Source = ingress.map { .ingress(site: $0) } ?? .client(load)
     let shares =
-      ingress == nil && services[service].globalBalancer != nil
-      ? clients.balancers.siteShares(of: service, for: load, context).map { ($0.number, $1) }
-      : chosen.map { ($0.site, Double($0.count) / total) }
+      ingress == nil && clients.states.services[service].globalBalancer != nil
+      ? [clients.balancers.siteShares(of: service, for: load, context).map { ($0.number, $1) }]
+      : clients.mesh.shares(of: service, from: source, among: known, context)
+    var tries: [[CallFlows.Target]] = []
+    for own in shares {
+      tries.append(targets(own, of: load, to: service, from: ingress, clients, &flows, context))
+    }
+    return clients.mesh.addFlow(ofTries: tries, to: &flows)
+  }
+
+  /// Returns a target for each of `shares` that reaches a site with endpoints.
+  private func targets(
+    _ shares: [(site: Int, share: Double)], of load: LoadIndex, to service: Int, from ingress: Int?,
+    _ clients: borrowing CallRouting, _ flows: inout CallFlows, _ context: ClientContext
+  ) -> [CallFlows.Target] {
+    let (services, network) = (clients.states.services, clients.states.network)
     var targets: [CallFlows.Target] = []
     for (site, share) in shares {
       let ready = context.readyEndpoints(of: ServiceID(service), at: site)
@@ -57,6 +67,6 @@ struct SiteFlows: Sendable {
           server: Self.server(of: service, at: site, network), share: share,
           capacity: services[service].podCapacity * Double(ready), dependencies: dependencies))
     }
-    return flows.add(targets: targets)
+    return targets
   }
 }
