@@ -60,6 +60,26 @@ final class CauseTests: XCTestCase {
       cure: #"{ "aws:us-east-1": 3 }"#, .writeLatency, .p50)
   }
 
+  func testElectionsThatNeverSettleAreNoOverload() throws {
+    try LongRun.require()
+    let far = [
+      "duration=60s", #"regions=["a", "b", "c"]"#, #"groups.0.members={ "a": 1, "b": 1, "c": 1 }"#,
+      "groups.0.leader=a", "load.0.from=everywhere", "load.0.valueSize=1kB",
+    ]
+    let pairs = [#"["a", "b"]"#, #"["a", "c"]"#, #"["b", "c"]"#]
+    func links(_ rtt: String) -> String {
+      "links=[\(pairs.map { #"{ "between": \#($0), "rtt": "\#(rtt)" }"# }.joined(separator: ","))]"
+    }
+    let delays = pairs.map {
+      #"{ "at": "9s", "kind": "linkDelay", "between": \#($0), "rtt": "3s" }"#
+    }
+    let fault = "faults=[\(delays.joined(separator: ","))]"
+    for distance in [[links("950ms")], [links("1200ms")], [links("10ms"), fault]] {
+      try check(far + distance, names: "groups.electionTimeout", cure: "10s", .operationsFailed)
+      XCTAssertFalse(try outcome(far + distance).hasData(.overloadOffered), "\(distance)")
+    }
+  }
+
   func testADisk() throws {
     try check(
       ["groups.0.disk=40ms"], names: "groups.disk", cure: "local-nvme", .writeLatency, .p50)

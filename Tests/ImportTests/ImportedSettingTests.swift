@@ -36,8 +36,21 @@ final class ImportedSettingTests: XCTestCase {
     try assertValues(
       M.application(web(secret("web.pg.credentials.postgresql.acid.zalan.do")), zalando),
       ["services.1.replication": "lock", "services.1.patroni": "{failsafeMode:true,ttl:60s}"])
+    let adjusted = [
+      "20": "ttl:20s,loopWait:1s,retryTimeout:9s", "5": "ttl:20s,loopWait:1s,retryTimeout:9s",
+      "25": "ttl:25s,loopWait:5s",
+    ]
+    for (ttl, timers) in adjusted {
+      try assertValues(
+        M.application(web(""), zalando.replacing("60", with: ttl)),
+        ["services.1.patroni": "{failsafeMode:true,\(timers)}"])
+    }
     assertWarns(
-      try M.application(web(""), zalando.replacing("60", with: "21")), "Patroni would not accept")
+      try M.application(web(""), zalando.replacing("60", with: "soon")), "Patroni's timers")
+    let twoStandbys = "synchronous_mode: true, synchronous_node_count: 2"
+    assertWarns(
+      try M.application(web(""), zalando.replacing("ttl: 60", with: twoStandbys)),
+      "more than one synchronous replica")
   }
 
   func testTheStatefulSetsOfADatabaseAreOneServiceWithOrWithoutItsResource() throws {

@@ -38,7 +38,11 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case keptEndpoints, watchTimeout, peerProbes
   /// A change of a cluster's endpoints has not reached the callers' cluster.
   case endpointSync
-  /// It has, but the caller has an older DNS answer, which has not expired or whose TTL it ignores.
+  /// It cannot, because the control plane of that cluster is down.
+  case frozenRoutes
+  /// The callers' cluster has withdrawn the endpoints of a cluster whose pods still answer.
+  case withdrawnEndpoints
+  /// The caller has an older DNS answer, which has not expired or whose TTL it ignores.
   case nameCache, ignoredTTL
   /// An endpoint outside of the clusters is down, and nothing checks it.
   case staticEndpoints
@@ -65,6 +69,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case podAutoscaler, replicaLimit
   /// The lock of a lost primary has not expired yet.
   case lockExpiry
+  /// A primary is read-only, because its API writes fail or take too long.
+  case lockRenewal
   /// A volume is still attached to a dead node.
   case volumeDetach
   /// A pod is marked as not ready, but a kube-proxy still routes to it.
@@ -97,6 +103,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   /// A Pending pod waits for the autoscaler, for room on any node, for a node that its spread
   /// constraint allows, or for a node in the zone of its volume.
   case newNode, noRoom, spread, volumeZone
+  /// A Pending pod may run only in regions that have no ready node.
+  case pinnedRegion
   /// A Pending pod waits for a node, but the autoscaler has added as many as it may.
   case nodeLimit
 

@@ -1,7 +1,8 @@
 extension Metric {
   /// The metrics of etcd clusters, their operators and the network, in the order of all output.
   static let clusterMetrics: [Metric] = [
-    .commits, .elections, .leaderChanges, .leaderless, .preVotes, .candidacies, .term, .led,
+    .commits, .elections, .leaderChanges, .stepDowns, .leaderless, .preVotes, .candidacies, .term,
+    .led,
     .catchUp, .startUp, .queueWait, .overloadOffered, .overloadAchieved, .overloadStart,
     .overloadDuration, .databaseSize, .stepTime,
     .stepsFailed, .lostWrites, .lostSpan, .downtime, .walFsync, .backendCommit, .wanBytes,
@@ -21,6 +22,10 @@ extension Metric {
     .scalar, "raft.leaderChanges", "leader changes", .count, .lower, [.cluster],
     aliases: ["leaderChanges"],
     meaning: "Number of times that a different member became the leader of an etcd cluster.")
+  public static let stepDowns: Metric = Metric(
+    .scalar, "raft.stepDowns", "leaders that stepped down", .count, .lower, [.cluster],
+    meaning: "Number of times that a running leader lost its role although a majority could reach "
+      + "it, because heartbeats or their responses came too late. Transfers do not count.")
   public static let leaderless = Metric(
     .scalar, "raft.leaderless", "time without a leader", .duration, .lower, [.cluster],
     aliases: ["leaderless"], row: Row(rank: 180),

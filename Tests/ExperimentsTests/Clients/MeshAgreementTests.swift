@@ -102,6 +102,36 @@ final class MeshAgreementTests: XCTestCase {
     }
   }
 
+  func testEveryFormBlamesABadLinkAndRecoversWithIt() throws {
+    try LongRun.require()
+    let link = "between: [a, b]"
+    let table: [(fault: String, mesh: String, cause: Blocker?)] = [
+      ("linkLoss, \(link), loss: 60%", "clustermesh", .packetLoss),
+      ("linkLoss, \(link), loss: 100%", "clustermesh", .keptEndpoints),
+      ("linkDelay, \(link), rtt: 8s", "clustermesh", .linkDelay),
+      ("partition, isolate: b, refuse: true", "istio", nil),
+    ]
+    for (fault, mesh, expected) in table {
+      for form in Form.allCases {
+        let text = scenario(form, nil, "preset: \(mesh)", seconds: 120)
+        let outcome = try simulate(yaml: text + "faults: [{ at: 20s, for: 1m, kind: \(fault) }]")
+        XCTAssertEqual(cause(outcome), expected, "\(fault) \(form)")
+        XCTAssertEqual(
+          outcome.seconds(.callDowntime, .value), expected == nil ? 0 : 60, accuracy: 5,
+          "\(fault) \(form)")
+      }
+    }
+  }
+
+  func testAnEndpointsFaultIsRefusedInKubernetesClusters() {
+    let fault = "faults: [{ at: 1s, kind: endpoints, service: web, group: b, ready: 0 }]"
+    let text = scenario(.inCluster, nil, "preset: istio") + fault
+    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml")
+    XCTAssertNil(read.plan)
+    XCTAssertTrue(
+      read.diagnostics.contains { $0.message.contains("needs a service in a federation") })
+  }
+
   /// The nearer cluster can take half of the calls, and the proxy repeats the others elsewhere.
   func testAProxysRetriesLoadTheNextCluster() throws {
     try LongRun.require()
@@ -143,6 +173,8 @@ final class MeshAgreementTests: XCTestCase {
       (.light, "endpointChoice: all", ["services.0.globalBalancer=dns"], ["endpointChoice"]),
       (.light, "nameTTL: 1m", [], ["nameTTL"]), (.pod, "nameTTL: 1m", [], ["nameTTL"]),
       (.light, "nameTTL: 1m", ["services.0.headless=true"], []),
+      (.light, "endpointChoice: all", ["load.0.ignoreTTL=5%"], ["ignoreTTL"]),
+      (.inCluster, "endpointChoice: all", ["services.0.globalBalancer=dns"], ["globalBalancer"]),
       (.light, "nameTTL: 1m", ["services.0.globalBalancer=dns"], []),
       (.inCluster, "endpointChoice: ambassador", ["load.0.connection=http2"], ["connection"]),
       (.inCluster, "endpointChoice: all", ["load.0.connection=http2"], []),
@@ -173,5 +205,6 @@ final class MeshAgreementTests: XCTestCase {
     let outcome = try simulate(yaml: text)
     XCTAssertGreaterThan(outcome.sum(.podsEvicted), 0)
     XCTAssertGreaterThan(outcome.seconds(.callDowntime, .value), 90)
+    XCTAssertGreaterThan(outcome.sum(.serviceOutageStage, [.kind: "pinnedRegion"]), 0)
   }
 }

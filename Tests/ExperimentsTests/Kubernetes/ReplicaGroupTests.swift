@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
@@ -16,7 +17,6 @@ final class ReplicaGroupTests: XCTestCase {
     /// The numbers of the writes that each replica has, and the number of acknowledged ones.
     var logs: [[Int]]
     var acknowledged: Int = 0
-    var hasGivenUpStandby: Bool = false
 
     init(_ plan: ServicePlan, _ draws: inout Draws) {
       let count = draws.int(in: 2...5)
@@ -56,12 +56,16 @@ final class ReplicaGroupTests: XCTestCase {
     /// Lets a second pass, in which each primary gets one write.
     mutating func step() {
       let before = group.primary.replica
+      for replica in logs.indices where view[replica].isUp {
+        let steps: [LockClient.Progress] =
+          view[replica].reachesAPI ? [.stored, .acknowledged] : [.abandoned]
+        for step in steps { view.replicas[replica].lockWrites.record(step, at: now) }
+      }
       group.update(view, at: now)
       let primary = group.primary.replica
       if group.history.promotions[.manual] == nil, group.plan.replication != .quorum {
         XCTAssertEqual(view[before].cluster, view[primary].cluster)
       }
-      hasGivenUpStandby = hasGivenUpStandby || group.primary.isAlone && group.primary.lock != nil
       let end = now + .milliseconds(500)
       for replica in logs.indices
       where group.commitTime(ofWriteAt: now, by: replica) ?? .distantFuture <= end {
@@ -84,7 +88,7 @@ final class ReplicaGroupTests: XCTestCase {
     }
   }
 
-  func testTheLossIsWhatThePrimaryLacksAndConfirmedWritesAreNeverLost() {
+  func testTheLossIsWhatThePrimaryLacksAndOnlyAPersonLosesConfirmedWrites() {
     var (losses, safePromotions) = (0, 0)
     forEverySeed(count: LongRun.choose(quick: 40, long: 400)) { draws in
       var plan = ServicePlan(name: "db", namespace: "default", backends: [])
@@ -102,7 +106,9 @@ final class ReplicaGroupTests: XCTestCase {
         for _ in 0..<draws.pick([3, 70]) { trial.step() }
         let lost = trial.acknowledged - trial.logs[trial.group.primary.replica].count
         XCTAssertEqual(trial.reportedLoss, Int64(lost), "\(plan)")
-        if trial.group.waitsForReplicas, !trial.hasGivenUpStandby { XCTAssertEqual(lost, 0) }
+        if trial.group.waitsForReplicas, trial.group.history.promotions[.manual] == nil {
+          XCTAssertEqual(lost, 0)
+        }
       }
       if trial.reportedLoss > 0 { losses += 1 }
       if trial.group.waitsForReplicas, !trial.group.history.promotions.isEmpty {

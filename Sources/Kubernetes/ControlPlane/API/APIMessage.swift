@@ -5,7 +5,7 @@ import FedsimSimKernel
 public struct ProcessID: Hashable, Sendable, BitwiseCopyable {
   public enum Kind: UInt8, Sendable, BitwiseCopyable {
     // The position of a case seeds its random streams, so new ones go last.
-    case server, kubelet, manager, user, addOn, applier
+    case server, kubelet, manager, user, addOn, applier, lockClient
   }
 
   public let kind: Kind
@@ -128,6 +128,8 @@ public struct APIMessage: Sendable {
   public var location: Int { connection.location }
   public var server: Int { connection.server }
   public var isToServer: Bool { if case .request = body { true } else { false } }
+  /// Whether it is the only message in flight on its connection, so that no other holds it up.
+  public var travelsAlone: Bool { connection.client.kind == .lockClient }
   public var isResponse: Bool { if case .response = body { true } else { false } }
 
   /// The time that the server spends on the message, which adds to its network delay. That of a

@@ -28,6 +28,8 @@ public enum ClusterReport: Sendable {
   case evictedPodStopped(ObjectID)
   /// The kube-proxy of a node now routes to the pods that were ready at the revision `asOf`.
   case routesChanged(node: Int, deployment: ObjectID, asOf: Revision)
+  /// The API write of the Patroni of a service on a node has got this far.
+  case lockWrite(service: Int, node: Int, LockClient.Progress)
   /// The autoscaler has skipped a scan, because too many nodes are not ready.
   case scanSkipped
 

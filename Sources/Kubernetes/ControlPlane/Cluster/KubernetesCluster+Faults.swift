@@ -89,7 +89,7 @@ extension KubernetesCluster {
     case .kubelet: kubelets[process.index].client.disconnect(wasSilent: true, &context)
     case .manager: managers[process.index].client.disconnect(wasSilent: true, &context)
     case .addOn: addOns[process.index].client.disconnect(wasSilent: true, &context)
-    case .server, .user, .applier: break
+    case .server, .user, .applier, .lockClient: break
     }
     forgetClosedConnections()
   }
@@ -118,7 +118,7 @@ extension KubernetesCluster {
       context.cloud.offSince[process.index] = nil
       context.report(.nodePower(node: process.index, isOn: true))
     case .addOn: startAddOn(on: process.index, at: context.now)
-    case .user, .applier: preconditionFailure("a client outside of the cluster has no faults")
+    case .user, .applier, .lockClient: preconditionFailure("this client has no faults of its own")
     }
   }
 
@@ -191,7 +191,8 @@ extension KubernetesCluster {
       kubelets.compactMap(\.client.connection) + managers.compactMap(\.client.connection)
       + users.flatMap(\.connections) + addOns.compactMap(\.client.connection)
       + appliers.compactMap { $0?.client.connection }
-    for connection in open where connection.server == server {
+    for connection in open + lockClients.compactMap({ $0?.client.connection })
+    where connection.server == server {
       context.send(.reset, on: connection)
     }
   }

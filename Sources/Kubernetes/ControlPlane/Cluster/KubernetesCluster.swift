@@ -34,6 +34,8 @@ public struct KubernetesCluster: Sendable {
   var addOnStarts: Int = 0
   /// The open connections of controllers, by `ApplierRole`.
   var appliers: [Applier?] = [nil, nil]
+  /// The clients that renew the locks of databases; nil for one that has stopped.
+  var lockClients: [LockClient?] = []
   /// The hosts of all processes, by `ProcessID.Kind` and index.
   var hosts: [[Host]] = []
   /// The number of manager processes that have been started, which gives each an identity.
@@ -98,7 +100,7 @@ public struct KubernetesCluster: Sendable {
     for connection in (kubelets.map(\.client) + managers.map(\.client)).compactMap(\.connection) {
       servers[connection.server].cache.add(connection)
     }
-    let counts = [servers.count, kubelets.count, managers.count, users.count, addOns.count, 2]
+    let counts = [servers.count, kubelets.count, managers.count, users.count, addOns.count, 2, 0]
     hosts = counts.map {
       Array(repeating: Host(), count: $0)
     }
@@ -143,7 +145,7 @@ public struct KubernetesCluster: Sendable {
   public mutating func deliver(_ message: APIMessage, at now: SimTime) {
     context.now = now
     let (client, server) = (message.connection.client, ProcessID(.server, message.server))
-    guard self[client].freezes == 0, self[client].isRunning else { return }
+    guard isConnected(client) else { return }
     if case .request(let number, let request) = message.body {
       guard self[server].freezes == 0, self[server].outages == 0 else { return }
       guard servers[server.index].isServing(at: now) else {
@@ -158,6 +160,7 @@ public struct KubernetesCluster: Sendable {
     case .user: users[client.index].receive(message, &context)
     case .addOn: addOns[client.index].client.receive(message, &context)
     case .applier: appliers[client.index]?.client.receive(message, &context)
+    case .lockClient: lockClients[client.index]?.client.receive(message, &context)
     case .server: preconditionFailure("a server is not a client")
     }
     run(client)
@@ -181,6 +184,7 @@ public struct KubernetesCluster: Sendable {
     let old = etcd.latest[id]
     let change = etcd.commit(id, identity.map(object), at: revision)
     context.report(.committed(change))
+    reportLockWrite(change)
     if case .lease = old { return }
     if change.version.object == nil, let pod = old?.pod { holdVolume(of: pod) }
     if case .endpointSlice(let deployment, _, let asOf) = change.version.object, kubeletFreezes > 0
@@ -293,6 +297,9 @@ public struct KubernetesCluster: Sendable {
     case .applier:
       appliers[index]?.advance(&context)
       next = appliers[index]?.nextDeadline ?? .distantFuture
+    case .lockClient:
+      lockClients[index]?.advance(&context)
+      next = lockClients[index]?.nextDeadline ?? .distantFuture
     }
     forgetClosedConnections()
     guard next < self[process].wakesAt else { return }

@@ -7,6 +7,8 @@ public struct SchedulingDiagnosis: Sendable {
     case newNode, nodeLimit
     /// A node has room, but the pod's spread constraint or the zone of its volume excludes it.
     case spread, volumeZone
+    /// The pod may run only in regions that have no ready node.
+    case pinnedRegion
   }
 
   private let layout: KubernetesLayout
@@ -30,6 +32,8 @@ public struct SchedulingDiagnosis: Sendable {
     if allowed.isEmpty, !ready.isEmpty, let index = layout.service(ofDeployment: pod.deployment) {
       if layout.services[index].isStateful { return .volumeZone }
       if layout.services[index].hasHardSpread { return .spread }
+      let service = layout.services[index]
+      if !service.regions.isEmpty || !service.replicasByRegion.isEmpty { return .pinnedRegion }
     }
     guard hasAutoscaler else { return .noRoom }
     let canGrow = layout.spareNodes.contains { spare in

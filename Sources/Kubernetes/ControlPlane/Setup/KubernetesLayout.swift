@@ -138,7 +138,8 @@ public struct KubernetesLayout: Equatable, Sendable {
 
   // The IDs of the objects that every cluster has. Deployments and their objects follow them.
 
-  /// The one key that stands for all Events, and for the API servers' records of themselves.
+  /// The one key that stands for all Events and the locks of databases, and the one for the API
+  /// servers' records of themselves.
   static let eventID: ObjectID = 0
   static let serverRecordID: ObjectID = 1
 

@@ -61,7 +61,9 @@ extension Blocker {
       )
     case .noQuorum: ("no quorum", "the loss of etcd's quorum\(place)", "groups.members")
     case .slowDisk: ("slow disk", "the slowed-down disk", "faults.extra")
-    case .etcdElection: ("etcd election", "the election of an etcd leader\(place)", nil)
+    case .etcdElection:
+      outcome.repeatedElections.map { ("etcd elections", $0.text, $0.setting) }
+        ?? ("etcd election", "the election of an etcd leader\(place)", nil)
     case .apiServers: ("no API server", "API servers that are down or restarting\(place)", nil)
     case .manager: ("new manager", "the wait for a new controller manager\(place)", nil)
     case .scheduler: ("new scheduler", "the wait for a new scheduler\(place)", nil)
@@ -97,7 +99,7 @@ extension Blocker {
     case .markingQueue:
       ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
     default:
-      wordsAboutDiscovery(service) ?? wordsAboutDatabase(service, outcome.settings)
+      wordsAboutDiscovery(service) ?? wordsAboutDatabase(service, in: outcome)
         ?? wordsAboutPods(place: place, service: service)
     }
   }
@@ -121,6 +123,16 @@ extension Blocker {
       ("health probes", "stale endpoints, until the health probes of their cluster fail", nil)
     case .endpointSync:
       ("synchronization", "a change of endpoints that has not reached the callers' cluster", nil)
+    case .frozenRoutes:
+      (
+        "frozen routes", "routes that the callers' cluster cannot update without its control plane",
+        nil
+      )
+    case .withdrawnEndpoints:
+      (
+        "withdrawn endpoints", "the withdrawal of a cluster whose pods still answer",
+        "federation.staleEndpoints"
+      )
     case .nameCache:
       ("DNS cache", "outdated addresses in the callers' DNS caches", "federation.nameTTL")
     case .ignoredTTL: ("ignored TTL", "clients that keep their first DNS answer", "load.ignoreTTL")
@@ -140,25 +152,33 @@ extension Blocker {
     }
   }
 
-  private func wordsAboutDatabase(_ service: String, _ settings: [String: String])
+  private func wordsAboutDatabase(_ service: String, in outcome: Outcome)
     -> (title: String, text: String, setting: String?)?
   {
-    let key = "services.\(service)"
+    let (key, settings) = ("services.\(service)", outcome.settings)
     let kind = settings["\(key).replication"]
     let placement = "\(key).\(settings["\(key).endpoints"] == nil ? "regions" : "endpoints")"
-    let elsewhere = kind == "managed" ? "another region" : "another cluster"
+    let elsewhere =
+      kind == "managed"
+      ? " in another region" : outcome.clusters.count > 1 ? " in another cluster" : ""
     return switch self {
     case .failover: ("failover", "the failover of \(service)", "\(key).failoverTime")
     case .lockExpiry:
       ("lock", "the wait until the lock of the primary of \(service) expires", "\(key).patroni.ttl")
+    case .lockRenewal:
+      (
+        "lock renewal",
+        "API writes that are too slow to renew the lock of \(service), which makes it read-only",
+        nil
+      )
     case .promotion:
       (
-        "promotion", "the wait for somebody to promote a replica of \(service) in \(elsewhere)",
+        "promotion", "the wait for somebody to promote a replica of \(service)\(elsewhere)",
         "\(key).promoteAfter"
       )
     case .noPromotion:
       (
-        "no promotion", "a replica of \(service) in \(elsewhere) that nobody promotes",
+        "no promotion", "a replica of \(service)\(elsewhere) that nobody promotes",
         "\(key).promoteAfter"
       )
     case .onlyReplica:
@@ -172,7 +192,10 @@ extension Blocker {
     case .noMajority:
       ("no majority", "the loss of a majority of the replicas of \(service)", placement)
     case .staleReplicas:
-      ("stale replicas", "the lack of a replica of \(service) that has all of its writes", nil)
+      (
+        "stale replicas", "the lack of a replica of \(service) that has all of its writes",
+        settings["\(key).promoteAfter"] == "never" && kind != "quorum" ? "\(key).promoteAfter" : nil
+      )
     case .noStandby:
       (
         "no standby",
@@ -267,6 +290,8 @@ extension Blocker {
         "spread constraint", "a hard spread constraint that requires a zone without ready nodes",
         "\(service).spread"
       )
+    case .pinnedRegion:
+      ("pinned region", "pods that may run only in a region without ready nodes", nil)
     case .volumeZone: ("zone of the volume", "a volume in a zone without ready nodes", nil)
     default: preconditionFailure("\(self) has no words")
     }

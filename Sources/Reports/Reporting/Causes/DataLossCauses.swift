@@ -30,9 +30,10 @@ struct DataLossCauses {
   private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
     let key = "services.\(service)"
     let hasLag = outcome.duration(ofSetting: "\(key).replicationLag") ?? 0 > 0
-    // Only Patroni lets a synchronous primary write alone.
-    let isSynchronous = outcome.settings["\(key).synchronous"] == "true"
-    return switch isSynchronous ? .standbyGivenUp : kind {
+    if outcome.settings["\(key).synchronous"] == "true" {
+      return causeDespiteStandby(kind, in: service)
+    }
+    return switch kind {
     case .lag:
       RootCause(
         "the asynchronous replication of \(service), whose last writes were still on their way",
@@ -41,16 +42,26 @@ struct DataLossCauses {
       RootCause(
         "the primary of \(service) taking writes while it was cut off from the replica that "
           + "replaced it", "\(key).synchronous")
-    case .replicaDown:
+    case .replicaDown, .standbyGivenUp:
       RootCause(
         "the promotion of a replica of \(service) that had been down", "\(key).synchronous")
-    case .standbyGivenUp:
-      RootCause("Patroni giving up the synchronous standby of \(service)", nil)
     case .twoPrimaries:
       RootCause(
         "the old primary of \(service) taking writes after another had been promoted",
         "\(key).synchronous")
     }
+  }
+
+  /// Returns why a synchronous database has lost writes.
+  private func causeDespiteStandby(_ kind: WriteLoss, in service: String) -> RootCause {
+    guard kind == .standbyGivenUp || kind == .twoPrimaries else {
+      return RootCause(
+        "the promotion of a standby of \(service) that lacked writes which another had confirmed",
+        nil)
+    }
+    return outcome.settings["services.\(service).replication"] == "lock"
+      ? RootCause("Patroni giving up the synchronous standby of \(service)", nil)
+      : RootCause("a promoted primary of \(service) taking writes before it had a standby", nil)
   }
 
   /// The sentence on the condition of an automatic failover to another region, if there was one.

@@ -30,6 +30,12 @@ extension DowntimeStage {
   /// Returns the cause behind the stage. `downtime` is the total of all stages in nanoseconds.
   func cause(in facts: ClientExperience, downtime: Int64) -> RootCause {
     let settings = facts.outcome.settings
+    // A request that a lost leadership has dropped or delayed is an effect of the elections.
+    if [.detection, .election, .lostRequest, .catchUp, .slowRequests].contains(self),
+      let elections = facts.outcome.repeatedElections
+    {
+      return elections
+    }
     /// Returns the first of the timers `keys` that can have expired within the downtime.
     func expired(_ keys: String...) -> String? {
       keys.first { key in
@@ -61,11 +67,9 @@ extension DowntimeStage {
       return RootCause(
         "an election forced by a returning member without pre-vote", "groups.preVote")
     case .spuriousElection:
-      guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
-        return RootCause("followers timing out on a working leader", "groups.electionTimeout")
-      }
-      return RootCause(
-        "elections after heartbeats were delayed by \(queue.cause.text)", queue.cause.setting)
+      let timeout = facts.outcome.duration(ofSetting: "groups.electionTimeout") ?? .max
+      return facts.outcome.repeatedElections
+        ?? facts.outcome.causeOfStepDowns(areRepeated: downtime / 10 > timeout)
     case .clientTimeout:
       let key =
         settings["load.keepAlive"] == nil ? expired("load.timeout") : expired("load.keepAlive")

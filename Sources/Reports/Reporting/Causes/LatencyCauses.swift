@@ -130,11 +130,13 @@ struct LatencyCauses {
     let length =
       isFault
       ? outcome.runs.first?.disturbances.first.map { $0.to &- $0.from } ?? 0 : outcome.duration
-    return Bottleneck(
+    let queue = Bottleneck(
       in: outcome, waitingAtLeast: time / 10, lasting: row == .writeTail ? 500_000_000 : length / 20
     ) {
       isFault || $0 != .slowDisk && ($0 != .packetLoss || outcome.settings["faults.loss"] == nil)
     }?.cause
+    // Lost leadership outranks the queue that it causes.
+    return queue?.setting == "window" ? outcome.repeatedElections ?? queue : queue
   }
 
   private func causeOfDelay(_ time: Int64) -> RootCause {
@@ -168,7 +170,7 @@ struct LatencyCauses {
     case .leaderDisk: return disk("the WAL fsync on the leader")
     case .followerDisk: return disk("the WAL fsync on the followers")
     case .memberDisk: return disk("the WAL fsync on the member that takes the request")
-    case .noLeader: return RootCause("the wait for a leader", nil)
+    case .noLeader: return outcome.repeatedElections ?? RootCause("the wait for a leader", nil)
     case .clientWait: return RootCause("failed attempts and retries", nil)
     case .serving: return queue(explaining: time) ?? QueueKind.processor.cause(in: outcome)
     case .apply where settings["load.session"] != nil:

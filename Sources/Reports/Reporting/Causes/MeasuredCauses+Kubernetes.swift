@@ -138,7 +138,8 @@ extension MeasuredCauses {
         "outOfService", "out of service", "the wait for the out-of-service taint",
         "outOfServiceAfter"),
       parts(
-        .oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode, .nodeLimit, .volumeDetach),
+        .oldPod, .scheduler, .noRoom, .spread, .volumeZone, .pinnedRegion, .newNode, .nodeLimit,
+        .volumeDetach),
       part("startup", "pod start", "scheduling and starting the new pod"), parts(.podRestart),
     ]
     var found = Breakdown(

@@ -179,7 +179,7 @@ struct MeasuredCauses {
       default:
         isFull
           ? RootCause(error: "database space exceeded")
-          : RootCause("API servers that get no answer from etcd", nil)
+          : outcome.repeatedElections ?? RootCause("API servers that get no answer from etcd", nil)
       }
     return Breakdown.Part(kind, cause, amount)
   }
@@ -210,8 +210,11 @@ struct MeasuredCauses {
       causes.isEmpty ? counts(of: isKubernetes ? .apiFailed : .errors, like: figure) : causes
     let parts = all.map { labels, count in
       let kind = labels[.kind] ?? ""
-      return isKubernetes
-        ? failedCommands(labels, count) : Breakdown.Part(kind, RootCause(error: kind), count)
+      if isKubernetes { return failedCommands(labels, count) }
+      let cause = RootCause(error: kind)
+      let needsLeader =
+        cause.text == "timeouts" || kind.contains("leader") || kind.contains("proposal dropped")
+      return Breakdown.Part(kind, (needsLeader ? outcome.repeatedElections : nil) ?? cause, count)
     }
     // That requests time out is not a cause.
     guard let found = Breakdown(row, "failed requests\(place(of: figure))", unit: .count, parts)

@@ -228,9 +228,10 @@ struct MeasuredEvents {
       return Reason("because Argo CD has used up its retries for the commit")
     }
     if worst(.rolloutsUnfinished, filter.with(kind: "unscheduled")) > 0,
-      let blocker = [Blocker.spread, .volumeZone, .newNode, .nodeLimit, .noRoom].first(where: {
-        worst(.rolloutWaits, filter.with(kind: $0.rawValue)) > 0
-      })
+      let blocker = [Blocker.spread, .volumeZone, .pinnedRegion, .newNode, .nodeLimit, .noRoom]
+        .first(where: {
+          worst(.rolloutWaits, filter.with(kind: $0.rawValue)) > 0
+        })
     {
       var cause = blocker.part(0, in: outcome).cause
       cause.text += ", so that its pods stay Pending"

@@ -76,7 +76,7 @@ struct ReplicatedDatabase {
         spec["patroni"]?["dynamicConfiguration"] ?? [:],
         ttl: spec["patroni"]?["leaderLeaseDurationSeconds"],
         loopWait: spec["patroni"]?["syncPeriodSeconds"])
-      database.isStandby = spec["standby"]?["enabled"]?.text == "true"
+      database.isStandby = spec["standby"].map { $0["enabled"]?.text != "false" } ?? false
       let sets = spec["instances"]?.elements ?? []
       return (database, sets.reduce(0) { $0 + (number($1["replicas"]) ?? 1) })
     default: return nil
@@ -97,12 +97,23 @@ struct ReplicatedDatabase {
     isSynchronous = isOn("synchronous_mode")
     if isOn("synchronous_mode_strict") { ignored.append("Patroni's synchronous_mode_strict") }
     if isOn("failsafe_mode") { patroni.append(("failsafeMode", .bool(true))) }
-    let given = [ttl, loopWait, settings["retry_timeout"]]
-    let times = zip(given, [30, 10, 10]).map { $0 == nil ? $1 : Self.number($0) ?? 0 }
-    guard 20...3_600 ~= times[0], times[1] >= 1, times[2] >= 3, times[1] + 2 * times[2] <= times[0]
-    else { return ignored.append("timers that Patroni would not accept") }
-    for (index, key) in ["ttl", "loopWait", "retryTimeout"].enumerated() where given[index] != nil {
-      patroni.append((key, .string("\(times[index])s")))
+    if isSynchronous, Self.number(settings["synchronous_node_count"]) ?? 1 > 1 {
+      ignored.append("more than one synchronous replica")
+    }
+    let (given, defaults) = ([ttl, loopWait, settings["retry_timeout"]], [30, 10, 10])
+    let read = zip(given, defaults).compactMap { $0 == nil ? $1 : Self.number($0) }
+    guard read.count == 3, read[0] <= 3_600 else {
+      return ignored.append("Patroni's timers, which are not numbers of seconds up to an hour")
+    }
+    // Patroni raises each timer to its minimum, and then shortens the others to fit the TTL
+    // (patroni/config.py).
+    let lifetime = max(20, read[0])
+    let retry = min(max(3, read[2]), (lifetime - 1) / 2)
+    let loop = retry < read[2] ? 1 : min(max(1, read[1]), lifetime - 2 * retry)
+    for (index, (key, time)) in zip(["ttl", "loopWait", "retryTimeout"], [lifetime, loop, retry])
+      .enumerated()
+    where given[index] != nil || time != defaults[index] {
+      patroni.append((key, .string("\(time)s")))
     }
   }
 

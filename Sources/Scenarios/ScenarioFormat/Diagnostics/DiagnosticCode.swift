@@ -50,6 +50,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case doubtfulMatrix = "W212"
   case costlyScenario = "W213"
   case timersMustFail = "W214"
+  case unavailableDatabase = "W215"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -123,6 +124,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
       "The values in the matrix file look like seconds or like one-way delays."
     case .costlyScenario: "The scenario is so large that a run may need gigabytes of memory."
     case .timersMustFail: "A Kubernetes timer is so short that healthy nodes or managers must fail."
+    case .unavailableDatabase: "The real products do not offer this kind of replication."
     }
   }
 }

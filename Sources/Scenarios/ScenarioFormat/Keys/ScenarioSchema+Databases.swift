@@ -24,9 +24,10 @@ extension ScenarioSchema {
         + "`replication`."),
     Key.stored(
       "promoteAfter", \.promoteAfter, .either(.duration(.instant), or: "never"),
-      "The time from the failure of the primary until somebody has promoted a replica in another "
-        + "cluster, or in another region of a managed database. Requires `replication`, and does "
-        + "not apply to a `quorum`."),
+      "The time from the failure of the primary until somebody has promoted the most advanced "
+        + "replica, if no automatic failover can: one in another cluster or in another region of a "
+        + "managed database, or a synchronous standby that lacks writes. Requires `replication`, "
+        + "and does not apply to a `quorum`."),
     Key.stored(
       "replicationLag", \.replicationLag, .duration(.between("0s", "1h")),
       fallback: "{default}, or \"1s\" for `managed`",
@@ -59,7 +60,7 @@ extension ScenarioSchema {
         "The time for which the primary retries a renewal before it stops taking writes."),
       Key.stored(
         "failsafeMode", \.hasFailsafeMode, .boolean, flag: "Patroni failsafe_mode",
-        "Whether a primary without the Kubernetes API keeps its role while it reaches every other "
-          + "replica in its cluster."),
+        "Whether a primary without the Kubernetes API keeps its role while every other replica in "
+          + "its cluster answers within 2 s."),
     ])
 }

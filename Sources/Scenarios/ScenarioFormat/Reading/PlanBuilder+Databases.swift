@@ -77,7 +77,9 @@ extension PlanBuilder {
       return rejectIfSet("regions", in: view, "must name each region of a managed database once")
     }
     let homes = service.isManaged ? service.regions.count : counts.count { $0 > 0 }
-    if homes == 1, service.promoteAfter != nil {
+    if homes > 1, service.isSynchronous { warnOfUnavailableReplication(kind, view) }
+    // Within a cluster, a person is needed only for a synchronous standby that lacks writes.
+    if homes == 1, service.promoteAfter != nil, !service.isSynchronous {
       warnIfSet(
         "promoteAfter", in: view,
         "because all replicas are in one \(service.isManaged ? "region" : "cluster")")
@@ -90,5 +92,23 @@ extension PlanBuilder {
         "synchronous", in: view, "needs a second \(service.isManaged ? "region" : "replica")",
         help: "no write could ever be confirmed")
     }
+  }
+
+  /// Warns of synchronous replication between clusters or regions that no product of `kind` has.
+  private mutating func warnOfUnavailableReplication(
+    _ kind: ServicePlan.Replication, _ view: ObjectView
+  ) {
+    guard kind == .managed || kind == .lock else { return }
+    findings.add(
+      .unavailableDatabase,
+      kind == .managed
+        ? "Aurora, RDS and Cloud SQL replicate only asynchronously between regions"
+        : "Patroni's synchronous mode uses no standby in another cluster",
+      at: view.caret("synchronous"), label: "a real database would lose writes in a promotion",
+      help: kind == .managed
+        ? "remove \"synchronous\", or use \"replication\": \"quorum\""
+        : "remove \"synchronous\", keep the replicas in one cluster, "
+          + "or use \"primary\" or \"quorum\""
+    )
   }
 }

@@ -40,9 +40,17 @@ extension PlanBuilder {
     if !all.contains(where: \.isCached), !setsBalancerTTL {
       warnIfSet(
         "nameTTL", in: view, "because no caller caches the addresses of endpoints",
-        help: "callers in a cluster use a virtual IP, unless the service is \"headless\"")
+        help: "callers in a cluster use a virtual IP"
+          + (whole.kubernetesServices.isEmpty ? ", unless the service is \"headless\"" : ""))
     }
-    guard !whole.kubernetesServices.isEmpty else { return }
+    guard !whole.kubernetesServices.isEmpty else {
+      let usesDNS =
+        all.contains(where: \.isCached) || services.contains { $0.globalBalancer?.isProxy == false }
+      for load in root.views("load") where !usesDNS && !all.isEmpty {
+        warnIfSet("ignoreTTL", in: load, "because no caller caches the addresses of endpoints")
+      }
+      return
+    }
     if federation.system.forwardsLookups, all.contains(where: \.isCall) {
       warnIfSet(
         "preset", in: view, "on calls in Kubernetes clusters, which stay in their cluster",

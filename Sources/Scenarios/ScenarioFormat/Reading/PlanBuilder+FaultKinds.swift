@@ -173,7 +173,8 @@ extension PlanBuilder {
     if !plan.kubernetesServices.isEmpty {
       findings.add(
         .conflictingKeys, "the fault \"endpoints\" needs a service in a federation of \"groups\"",
-        at: view.caret("kind"), help: "use the fault \"nodeLoss\" or the step \"scaleDeployment\"")
+        at: view.caret("kind"), help: "use the fault \"podCrash\" or the step \"scaleDeployment\"")
+      return nil
     }
     guard let number = found, let node = view.node("group"), let name = node.string,
       let group = groupOrRegion(named: name, at: node.span), let ready = view.integer("ready"),

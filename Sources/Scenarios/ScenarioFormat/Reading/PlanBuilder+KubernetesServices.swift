@@ -224,10 +224,12 @@ extension PlanBuilder {
       warnIfSet(key, in: view, "because no load uses \"call\"")
     }
     if isCalled,
-      !loads.contains(where: { plan.isEndUsers($0) && plan.services(of: $0).contains(index) })
+      !loads.contains(where: {
+        plan.isEndUsers($0) && !$0.isInCluster && plan.services(of: $0).contains(index)
+      })
     {
       for key in ["globalBalancer", "nodeCheck"] {
-        warnIfSet(key, in: view, "because no user calls this service directly")
+        warnIfSet(key, in: view, "because no user outside of the clusters calls this service")
       }
     }
     for (cluster, count) in zip(plan.kubernetes, counts) where count > 0 {

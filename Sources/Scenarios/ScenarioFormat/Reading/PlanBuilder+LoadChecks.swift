@@ -39,7 +39,7 @@ extension PlanBuilder {
     for key in ["connection", "connectionCount", "inCluster"] where root.node("kubernetes") == nil {
       rejectIfSet(key, in: view, "needs the nodes and pods of \"kubernetes\"")
     }
-    if !plan.kubernetesServices.isEmpty,
+    if !plan.kubernetesServices.isEmpty, !load.isInCluster,
       services.allSatisfy({ $0.globalBalancer?.isProxy != false })
     {
       warnIfSet("ignoreTTL", in: view, "without a \"globalBalancer\" that uses DNS")

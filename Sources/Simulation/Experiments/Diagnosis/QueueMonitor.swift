@@ -91,8 +91,9 @@ struct QueueMonitor: Sendable {
 
   /// Returns those of `links` that can show a lack of capacity in `cluster`.
   ///
-  /// Slow start delays a burst at any rate. After a fault, a link also queues the traffic of
-  /// members that are `absent` or catch up, so it counts only if the load alone could fill it.
+  /// Slow start delays a burst at any rate. A link also queues the entries that new leaders send
+  /// again, and the traffic of members that are `absent` or catch up. It therefore counts only if
+  /// the load alone could fill it.
   private func capacityQueues(
     among links: [QueueWait], of cluster: ClusterID, absent: [MemberIndex],
     _ engine: Engine
@@ -101,17 +102,23 @@ struct QueueMonitor: Sendable {
     let members = engine.groups[cluster].members
     let regions = members.map { engine.region(of: $0) }
     let served = zip(members, regions).filter { !absent.contains($0.0) }.map(\.1)
-    // At most, a value crosses one link once for each member, unless others get copies too.
-    let isBounded =
-      engine.disruptions.hasOccurred && engine.plan.federation == nil
-      && !engine.plan.loads.contains { $0.mix.contains { $0.operation == .watch } }
-    let mostBytes = isBounded ? byteRates[cluster] * Double(members.count) : .infinity
+    // At most, a value crosses one link once for each member and each watcher.
+    let watchers = engine.plan.loads.reduce(0) { count, load in
+      guard case .closed(let clients, _) = load.arrivals,
+        load.mix.contains(where: { $0.operation == .watch })
+      else { return count }
+      return count + clients
+    }
+    let mostBytes = byteRates[cluster] * Double(members.count + watchers)
     return links.filter { queue, _ in
       let ends = [queue.from, queue.to].filter(regions.contains)
       let link = queue.from * engine.network.regionCount + queue.to
       let fullWindowWait = engine.network.congestion.backlog(by: .window, on: link, at: engine.now)
+      // The load does not limit what a federation sends between its clusters.
+      let leavesCluster =
+        engine.plan.federation != nil && (ends.count == 1 || queue.from == queue.to)
       return !ends.isEmpty && ends.allSatisfy(served.contains)
-        && mostBytes >= Self.capacity(of: queue, engine.plan)
+        && (leavesCluster || mostBytes >= Self.capacity(ofLink: link, engine))
         && (queue.kind != .window || fullWindowWait >= Self.saturated)
     }
   }
@@ -126,11 +133,11 @@ struct QueueMonitor: Sendable {
       ? size * Double(load.keyCount) : size
   }
 
-  /// Returns the bytes per second that one connection can carry on the link of `queue`.
-  private static func capacity(of queue: QueueLocation, _ plan: Plan) -> Double {
-    let link = plan.links[queue.from * plan.regions.count + queue.to]
+  /// Returns the bytes per second that one connection can carry on the link with this index.
+  private static func capacity(ofLink index: Int, _ engine: Engine) -> Double {
+    let (link, oneWay) = (engine.plan.links[index], engine.network.links[index].oneWay)
     let byWindow = link.window.map {
-      Double($0) * 1e9 / Double(max(1, 2 * link.oneWay.nanoseconds))
+      Double($0) * 1e9 / Double(max(1, 2 * oneWay.nanoseconds))
     }
     return min(link.bytesPerSecond.map { Double($0) } ?? .infinity, byWindow ?? .infinity)
   }

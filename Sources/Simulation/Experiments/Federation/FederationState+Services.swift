@@ -109,7 +109,7 @@ extension FederationState {
   }
 
   /// Returns the clusters whose endpoints `cluster` has withdrawn because it cannot reach them.
-  private func withdrawnClusters(in cluster: ClusterID, _ engine: Engine) -> ClusterSet {
+  func withdrawnClusters(in cluster: ClusterID, _ engine: Engine) -> ClusterSet {
     plan.staleEndpoints == .keep
       ? ClusterSet() : transport.agents[cluster].unreachableSources(at: engine.now)
   }

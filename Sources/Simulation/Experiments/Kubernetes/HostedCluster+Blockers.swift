@@ -54,7 +54,9 @@ extension HostedCluster {
     if context.engine.plan.kubernetesServices.contains(where: {
       $0.replication == .primary || $0.replication == .lock
     }) {
-      context.endpoints.setAPIAccess(apiAccess(blocker: blocker, context.engine), in: index)
+      context.endpoints.setAPIAccess(
+        apiAccess(blocker: missingPart(context.engine), context.engine), in: index)
+      model.runLockClients(lockClients(context), at: context.now)
     }
     let second = context.now.nanoseconds / 1_000_000_000 + Int64(context.engine.seed % 15)
     for service in layout.services.indices {
@@ -64,6 +66,22 @@ extension HostedCluster {
       let pods = context.endpoints.podStates(of: service, in: index)
       model.recordUsage(context.queues.scrape(pods, at: context.now), of: service)
     }
+  }
+
+  /// Returns a client for each node that runs a replica of a database with a lock.
+  private func lockClients(_ context: ClientContext) -> [LockClient.Settings] {
+    var clients: [LockClient.Settings] = []
+    for (service, plan) in context.engine.plan.kubernetesServices.enumerated()
+    where plan.replication == .lock {
+      let phase = Database.loopPhase(of: service, plan, seed: context.engine.seed)
+      for node in context.endpoints.answeringNodes(of: service, in: index, at: context.now) {
+        clients.append(
+          LockClient.Settings(
+            service: service, node: node, loopWait: plan.patroni.loopWait,
+            retryTimeout: plan.patroni.retryTimeout, phase: phase))
+      }
+    }
+    return clients
   }
 
   /// Returns whether the cluster is one of several, and none of its machines runs.
@@ -128,23 +146,22 @@ extension HostedCluster {
 
   /// Returns what keeps the cluster from carrying out a change; nil if nothing does.
   func blocker(_ engine: Engine) -> Blocker? {
+    guard let part = missingPart(engine) else { return nil }
+    return part != .noQuorum && part != .controlPlaneDown && hasSlowDisk(engine) ? .slowDisk : part
+  }
+
+  /// Returns the first part of the control plane that does not work; nil if all do.
+  private func missingPart(_ engine: Engine) -> Blocker? {
     let (members, now) = (engine.groups[group].members, engine.now)
-    let found: Blocker
-    if engine.groups[group].reachableLeader == nil {
-      guard members.contains(where: { engine.reachesQuorum($0) }) else {
-        return members.contains { engine.isRunning($0) } ? .noQuorum : .controlPlaneDown
-      }
-      found = .etcdElection
-    } else if !loads.indices.contains(where: { model.isServerReady(on: $0, at: now) }) {
-      found = .apiServers
-    } else if !model.runsControllers(of: .controllerManager, at: now) {
-      found = .manager
-    } else if !model.runsControllers(of: .scheduler, at: now) {
-      found = .scheduler
-    } else {
-      return nil
+    guard engine.groups[group].reachableLeader != nil else {
+      if members.contains(where: { engine.reachesQuorum($0) }) { return .etcdElection }
+      return members.contains { engine.isRunning($0) } ? .noQuorum : .controlPlaneDown
     }
-    return hasSlowDisk(engine) ? .slowDisk : found
+    if !loads.indices.contains(where: { model.isServerReady(on: $0, at: now) }) {
+      return .apiServers
+    }
+    if !model.runsControllers(of: .controllerManager, at: now) { return .manager }
+    return model.runsControllers(of: .scheduler, at: now) ? nil : .scheduler
   }
 
   /// Returns whether the leader, or every quorum, has a disk that is slow enough for elections.

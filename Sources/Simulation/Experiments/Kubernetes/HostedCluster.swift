@@ -238,11 +238,14 @@ struct HostedCluster: Sendable {
   private mutating func transmit(
     _ message: APIMessage, on path: Int, _ context: inout ClientContext
   ) -> Bool {
-    guard
-      let arrival = context.engine.send(
-        bytes: Engine.requestBytes + message.size, on: paths[path], as: .client,
+    let bytes = Engine.requestBytes + message.size
+    let arrival =
+      message.travelsAlone
+      ? context.engine.sendAlone(bytes: bytes, on: paths[path], as: .client)
+      : context.engine.send(
+        bytes: bytes, on: paths[path], as: .client,
         isBulk: message.isResponse && message.size > Self.bulkSize)
-    else { return false }
+    guard let arrival else { return false }
     let slot = messages.insert(message)
     schedule(.deliver(slot), at: arrival + message.processingTime(&processingDraws), &context)
     return true

@@ -83,7 +83,7 @@ struct KubernetesObserver: Sendable {
     rollouts.advance(to: now, arePodsStarting: pods.arePodsStarting)
     nodePool.consume(report, pods.objects, &recorder)
     switch report {
-    case .routesChanged, .scanSkipped: break
+    case .routesChanged, .lockWrite, .scanSkipped: break
     case .committed(let change):
       if engine.isMeasuring, let object = change.version.object ?? pods.objects[change.id] {
         writes[object.kindIndex].count += 1

@@ -159,6 +159,7 @@ extension SchedulingDiagnosis {
     case .nodeLimit: .nodeLimit
     case .spread: .spread
     case .volumeZone: .volumeZone
+    case .pinnedRegion: .pinnedRegion
     case nil: nil
     }
   }

@@ -125,6 +125,8 @@ struct CapacityMetrics: Sendable {
       if case .closed = $0.arrivals { false } else { $0.during == nil }
     }
     for (index, usual) in initial.podRates.enumerated() where usual > 0 {
+      // The samples assume that calls stay in their cluster.
+      if plan.spreadsCallsOverClusters(to: index) { continue }
       demands[index].end(at: end)
       let (demand, service) = (demands[index], plan.services[index])
       let increase = demand.peakInFault / (usual * Double(max(1, initial.replicas[index]))) - 1
@@ -140,5 +142,15 @@ struct CapacityMetrics: Sendable {
         ])
     }
     return series
+  }
+}
+
+extension Plan {
+  /// Returns whether callers inside the clusters choose a cluster for each call to `service`.
+  fileprivate func spreadsCallsOverClusters(to service: Int) -> Bool {
+    federation?.services[service].isExported == true
+      && ![.zone, .region].contains(services[service].routing)
+      && (services.contains { $0.dependencies.contains(service) }
+        || loads.contains { $0.isInCluster && services(of: $0).contains(service) })
   }
 }

@@ -13,6 +13,7 @@ import FedsimStatistics
 struct ClusterMetrics: Sendable {
   private struct ClusterMeasurements: Sendable {
     var preVotes: Int64 = 0, candidacies: Int64 = 0, elections: Int64 = 0, leaderChanges: Int64 = 0
+    var stepDowns: Int64 = 0
     /// The leader of each term. Never iterated.
     var leaders: [Term: MemberIndex] = [:]
     /// The current leader and the time of its election; nil while there is none.
@@ -81,6 +82,11 @@ struct ClusterMetrics: Sendable {
       }
     case .roleChanged(let member, let change, let leader):
       clusters[engine.cluster(of: member)].election.update(change, of: member, leader, engine)
+      if case .steppedDown = change, leader == member,
+        clusters[engine.cluster(of: member)].election.stage == .spuriousElection
+      {
+        clusters[engine.cluster(of: member)].stepDowns += 1
+      }
       countRoleChange(change, of: member, engine, into: &records)
     case .leaderChanged(let cluster, let leader): setLeader(leader, of: cluster, at: now)
     case .reachableLeaderChanged(let cluster, let leader):
@@ -151,7 +157,8 @@ struct ClusterMetrics: Sendable {
         plan.labels(cluster: id),
         [
           .commits: engine.groups[id].commitCount, .elections: max(0, cluster.elections - 1),
-          .leaderChanges: cluster.leaderChanges, .leaderless: cluster.leaderless.nanoseconds,
+          .leaderChanges: cluster.leaderChanges, .stepDowns: cluster.stepDowns,
+          .leaderless: cluster.leaderless.nanoseconds,
           .preVotes: cluster.preVotes, .candidacies: cluster.candidacies,
           .term: members.map { Int64(clamping: engine.members[$0].node.term.rawValue) }.max(),
           .databaseSize: members.map { engine.members[$0].store.backendSize }.max(),

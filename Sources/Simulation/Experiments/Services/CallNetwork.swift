@@ -45,8 +45,12 @@ struct CallNetwork: Sendable {
     return path
   }
 
+  func paths(between one: Int, and other: Int) -> RoundTripPath {
+    (path(from: one, to: other), path(from: other, to: one))
+  }
+
   /// Returns whether packets pass between two places in both directions.
   func connects(_ one: Int, _ other: Int, _ engine: Engine) -> Bool {
-    !engine.isCut((path(from: one, to: other), path(from: other, to: one)))
+    !engine.isCut(paths(between: one, and: other))
   }
 }

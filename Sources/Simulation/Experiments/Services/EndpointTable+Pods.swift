@@ -18,6 +18,12 @@ extension EndpointTable {
     podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map { ($0, isRunning($0)) }
   }
 
+  /// Returns the nodes in the layout of `cluster` on which a pod of `service` answers.
+  func answeringNodes(of service: Int, in cluster: Int, at now: SimTime) -> [Int] {
+    podsByService[service].filter { self.cluster(ofPod: $0) == cluster && answers($0, at: now) }
+      .map { pods[$0].node.number - nodeOffsets[cluster] }
+  }
+
   /// Returns the pods in `cluster` that the fault with this index hits, with their nodes in its
   /// layout. The first call chooses them for all clusters, beginning with the leader. If too few
   /// pods run, it also takes those that earlier faults keep down.

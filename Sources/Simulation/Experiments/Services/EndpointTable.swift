@@ -29,9 +29,11 @@ struct EndpointTable: Sendable {
     var runsPods: Bool
     /// Whether etcd shows its Node as not ready.
     var isMarked: Bool = false
-    /// Whether its pods can write to the API. It is kept up to date only if a database depends on
-    /// that.
+    /// Whether its pods reach an API server that has a quorum. It is kept up to date only if a
+    /// database depends on that.
     var reachesAPI: Bool = true
+    /// What has become of the API writes of each service's Patroni on it. Never iterated.
+    var lockWrites: [Int: LockWrites] = [:]
   }
 
   struct Pod: Sendable {
@@ -210,6 +212,10 @@ struct EndpointTable: Sendable {
         asOf >= routes[service][index(ofNode: node, in: cluster)].asOf
       else { return }
       (routes[service][index(ofNode: node, in: cluster)], hasChanged) = (Routes(asOf: asOf), true)
+    case .lockWrite(let service, let node, let progress):
+      let node = index(ofNode: node, in: cluster)
+      nodes[node].lockWrites[service, default: LockWrites()].record(progress, at: now)
+      hasChanged = true
     case .podCrashed(let id, let isCrashed):
       guard let pod = podNumbers[cluster][id] else { return }
       (pods[pod].hasCrashed, hasChanged) = (isCrashed, true)

@@ -27,7 +27,8 @@ extension ServiceClients {
         states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
       call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
     }
-    var found = context.looksUpEndpoints && cause != .timeout ? nil : blocker(of: call, context)
+    let isInNetwork = [.timeout, .unreachable].contains(call.failure?.cause)
+    var found = context.looksUpEndpoints && !isInNetwork ? nil : blocker(of: call, context)
     if let hop, hop.service == service, call.failure?.cause == cause,
       [.deadPod, .unreachable, .noEndpoint].contains(cause), !isWithinCluster(hop, context)
     {
@@ -69,11 +70,13 @@ extension ServiceClients {
           ofShortageOf: failure.service, in: context.endpoints.cluster(ofPod: $0), context.endpoints
         )
       }
-    case .timeout:
+    // Without a cut, a packet is lost only if its retransmissions are lost too.
+    case .timeout, .unreachable:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
       let regions =
         [context.loads[call.load].plan.region] + places.map { network.places[$0].region }
-      return context.engine.linkFault(among: regions)
+      let fault = context.engine.linkFault(among: regions)
+      return failure.cause == .timeout || fault == .packetLoss ? fault : nil
     case .noEndpoint, .undetected, .staleDNS, .noBalancer:
       let site = context.endpoints.sites[call.site]
       guard !site.runningNodes.isEmpty else { return nil }

@@ -112,8 +112,12 @@ extension ServiceClients {
     guard let call, operation.kind == .call, operation.isMeasured, outcome != .abandoned else {
       return
     }
-    let other = CallAttempt.Failure(
+    var other = CallAttempt.Failure(
       cause: call.site == nil ? .lookup : .timeout, service: resolveAlias(call.service).number)
+    if let site = call.site, outcome == .failed {
+      let regions = [context.loads[operation.load].plan.region, network.places[site].region]
+      other.blocker = context.engine.linkFault(among: regions)
+    }
     let isLost = call.isLost && Int(call.attempt) == context.loads[operation.load].plan.retries
     let result: CallRecord.Outcome =
       outcome == nil && !isLost

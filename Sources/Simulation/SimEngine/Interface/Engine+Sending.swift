@@ -43,6 +43,16 @@ extension Engine {
     return arrival
   }
 
+  /// Sends a client's message of `bytes` on a connection of its own between the ends of `path`.
+  /// Returns when it arrives, or nil if it is lost.
+  public mutating func sendAlone(bytes: Int, on path: PathID, as kind: TrafficKind) -> SimTime? {
+    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
+    guard case .arrives(let arrival) = network.sendAlone(on: path, bytes: bytes, at: now) else {
+      return nil
+    }
+    return arrival
+  }
+
   /// Sends `bytes` from one member to another of its cluster, over the connection that carries
   /// heartbeats. Returns when they reach the receiving process, or nil if they are lost.
   public mutating func send(bytes: Int, from member: MemberIndex, to peer: MemberIndex) -> SimTime?

@@ -173,6 +173,18 @@ public struct Network: Sendable {
     return .arrives(at: arrival)
   }
 
+  /// Sends a small message on a connection of its own between the ends of path `id`. A lost packet
+  /// then delays only that message, and not the ones after it.
+  public mutating func sendAlone(on id: PathID, bytes: Int, at now: SimTime) -> SendOutcome {
+    let i = Int(id.index)
+    guard lossPartsPerMillion(ofStream: i) > 0 else { return send(on: id, bytes: bytes, at: now) }
+    count(packets: 1, bytes: bytes, on: id)
+    streams[i].recovery = LossRecovery()
+    guard streams[i].cuts == 0, let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now)
+    else { return .lost }
+    return .arrives(at: now + sampleDelay(ofStream: i) + wait)
+  }
+
   /// Returns the delay that retransmissions add to a packet on stream `i`; nil if it never arrives.
   private mutating func retransmissionDelay(
     ofStream i: Int, bytes: Int, at now: SimTime

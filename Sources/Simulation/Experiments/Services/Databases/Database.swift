@@ -31,8 +31,13 @@ struct Database: Sendable {
     guard plan.replication != nil else { return nil }
     self.service = service
     self.plan = plan
+    phase = Self.loopPhase(of: service, plan, seed: seed)
+  }
+
+  /// Returns the offset of Patroni's loops from whole multiples of `loopWait`.
+  static func loopPhase(of service: Int, _ plan: ServicePlan, seed: UInt64) -> SimDuration {
     var draws = Draws(seed: seed, .tickPhase, randomStreamKey("lock"), UInt64(service))
-    phase = draws.duration(below: plan.patroni.loopWait)
+    return draws.duration(below: plan.patroni.loopWait)
   }
 
   /// The pod of the newest primary, even if it has failed; nil if the service never had a pod.
@@ -96,9 +101,11 @@ struct Database: Sendable {
       let (own, cluster) = (table.pods[pod], table.cluster(ofPod: pod))
       let node = table.nodes[own.node]
       let region = table.places[node.place].region
+      let writes = node.lockWrites[service] ?? LockWrites()
       var replica = ReplicaView.Replica(
         cluster: cluster, region: region, place: places.count { $0 < node.place },
-        isReady: own.isReady, reachesAPI: node.reachesAPI, isIsolated: engine.isIsolated(region))
+        isReady: own.isReady, reachesAPI: node.reachesAPI && !writes.isFailing, lockWrites: writes,
+        isIsolated: engine.isIsolated(region))
       if table.answers(pod, at: engine.now) {
         replica.state = table.isRunning(pod) ? .running : .stopping
       } else if !plan.isManaged, own.ordinal >= table.replicas[service][cluster] {

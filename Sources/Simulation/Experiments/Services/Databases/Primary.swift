@@ -3,6 +3,9 @@ import FedsimSimKernel
 
 /// A replica in the role of the primary or leader, with what can stop it from taking writes.
 struct Primary: Sendable {
+  /// The time for which failsafe mode waits for each replica (patroni, ha.py).
+  private static let failsafeTimeout: SimDuration = .seconds(2)
+
   let replica: Int
   /// Its lock; nil unless the replication is `lock`.
   private(set) var lock: PrimaryLock?
@@ -28,12 +31,13 @@ struct Primary: Sendable {
   /// Renews or loses the lock, and works out whether it takes writes.
   mutating func update(_ plan: ServicePlan, _ view: ReplicaView, at now: SimTime) {
     let own = view[replica]
-    let isInFailsafe =
+    let passesFailsafe =
       plan.patroni.hasFailsafeMode
       && view.replicas.indices.allSatisfy {
-        view[$0].cluster != own.cluster || view[$0].state == .removed || view.connects(replica, $0)
+        view[$0].cluster != own.cluster || view[$0].state == .removed
+          || view.connects(replica, $0) && view.link(replica, $0).roundTrip <= Self.failsafeTimeout
       }
-    lock?.update(canRenew: own.isUp && (own.reachesAPI || isInFailsafe), at: now)
+    lock?.update(own.isUp ? own.lockWrites : nil, passesFailsafe: passesFailsafe, at: now)
     isWritable =
       plan.replication == .quorum
       ? view.reachesMajority(replica) : own.isUp && lock?.isDemoted != true

@@ -1,5 +1,25 @@
+import FedsimControlPlane
 import FedsimPlans
 import FedsimSimKernel
+
+/// What has become of the API writes that one Patroni makes in its loops.
+struct LockWrites: Sendable {
+  /// The time at which etcd last committed one; nil if it has not.
+  private(set) var lastStored: SimTime?
+  /// Whether the last loop has given up after `retryTimeout`.
+  private(set) var isFailing: Bool = false
+  /// Whether etcd has committed a write since the loops began to fail. Such writes keep the lock
+  /// from expiring, although its holder has stopped.
+  private(set) var areLate: Bool = false
+
+  mutating func record(_ progress: LockClient.Progress, at now: SimTime) {
+    switch progress {
+    case .stored: (lastStored, areLate) = (now, isFailing)
+    case .acknowledged: (isFailing, areLate) = (false, false)
+    case .abandoned: isFailing = true
+    }
+  }
+}
 
 /// The lock that a primary renews in the Kubernetes API under Patroni.
 ///
@@ -9,12 +29,14 @@ struct PrimaryLock: Sendable {
   private let settings: ServicePlan.Patroni
   /// The offset of Patroni's loops from whole multiples of `loopWait`.
   private let phase: SimDuration
-  /// The last renewal, while the holder cannot make the next; nil while it can.
+  /// The last renewal; nil until the first update.
   private var lastRenewal: SimTime?
+  /// Whether failsafe mode keeps the other replicas from taking it.
+  private var isHeldByFailsafe: Bool = false
   /// Whether the holder has made itself read-only, and whether another replica may take the lock.
   private(set) var isDemoted: Bool = false
   private(set) var isExpired: Bool = false
-  /// The next time at which one of those can change by itself; nil if neither can.
+  /// The time at which it will expire unless it is renewed; nil if it has, or if it is held.
   private(set) var nextUpdate: SimTime?
 
   init(_ settings: ServicePlan.Patroni, phase: SimDuration) {
@@ -29,14 +51,18 @@ struct PrimaryLock: Sendable {
     time - SimDuration(nanoseconds: (time + phase).nanoseconds % settings.loopWait.nanoseconds)
   }
 
-  mutating func update(canRenew: Bool, at now: SimTime) {
-    let renewed = lastRenewal ?? lastLoop(upTo: now)
-    let demotion = renewed + settings.loopWait + settings.retryTimeout
-    let expiry = renewed + settings.timeToLive
-    lastRenewal = canRenew ? nil : renewed
-    isDemoted = !canRenew && now >= demotion
-    isExpired = !canRenew && now >= expiry
-    nextUpdate = canRenew || isExpired ? nil : isDemoted ? expiry : demotion
+  /// Follows the `writes` of the holder, which are nil while it is down. `passesFailsafe` is
+  /// whether failsafe mode would let it go on without them.
+  mutating func update(_ writes: LockWrites?, passesFailsafe: Bool, at now: SimTime) {
+    let known = (isHeldByFailsafe ? nil : lastRenewal) ?? lastLoop(upTo: now)
+    let renewed = max(known, writes?.lastStored ?? known)
+    let (isFailing, expiry) = (writes?.isFailing == true, renewed + settings.timeToLive)
+    lastRenewal = renewed
+    // Failsafe mode keeps a primary, but does not promote one that has stopped.
+    isHeldByFailsafe = isFailing && passesFailsafe && !isDemoted
+    isExpired = !isHeldByFailsafe && now >= expiry
+    isDemoted = isExpired || isFailing && !isHeldByFailsafe
+    nextUpdate = isExpired || isHeldByFailsafe ? nil : expiry
   }
 
   /// Returns the loop in which the holder gives up a synchronous standby that it lost at `time`.

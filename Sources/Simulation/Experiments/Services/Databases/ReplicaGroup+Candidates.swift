@@ -19,7 +19,7 @@ extension ReplicaGroup {
     }
   }
 
-  /// The time at which somebody promotes a replica in another cluster; nil if nobody will.
+  /// The time at which somebody promotes a replica; nil if nobody will.
   var promotionTime: SimTime? {
     failedSince.flatMap { start in plan.promoteAfter.map { start + $0 } }
   }
@@ -34,31 +34,42 @@ extension ReplicaGroup {
     }
   }
 
-  /// Whether the primary takes no writes, or is cut off from every replica in another cluster.
-  var hasFailedForOtherClusters: Bool {
-    let remote = remoteFollowers
+  /// The replicas of the primary's own cluster that only the lack of some writes keeps from an
+  /// automatic failover, once that is due.
+  private var staleFollowers: [Int] {
+    guard plan.replication != .quorum, hasFailureBeenNoticed else { return [] }
+    return followers.filter { isAvailable($0) && hasUsableData($0) && !hasEnoughData($0) }
+  }
+
+  /// Whether the primary takes no writes, or is cut off from every replica that only a person would
+  /// promote.
+  var hasFailedForOperators: Bool {
+    let others = remoteFollowers + staleFollowers
     return plan.replication != .quorum
       && (!primary.isWritable
-        || !remote.isEmpty && !remote.contains { view.connects(primary.replica, $0) })
+        || !others.isEmpty && !others.contains { view.connects(primary.replica, $0) })
   }
 
-  /// Whether only a replica in another cluster can end that failure.
-  var needsOtherCluster: Bool {
-    let remote = remoteFollowers
-    return failedSince != nil && !remote.isEmpty
-      && !localCandidates.contains { local in remote.contains { view.connects(local, $0) } }
+  /// Whether only a person can end that failure.
+  var needsOperator: Bool {
+    let others = remoteFollowers + staleFollowers
+    return failedSince != nil && !others.isEmpty
+      && !localCandidates.contains { local in others.contains { view.connects(local, $0) } }
   }
 
-  /// Returns whether `replica` has the data that a primary needs. Only a person promotes the
-  /// standby that Patroni has given up.
-  private func hasEnoughData(_ replica: Int, isManual: Bool) -> Bool {
-    let stream = streams[replica]
-    guard !stream.hasDiverged, !replaced.contains(where: { $0.role.replica == replica }) else {
-      return false
-    }
+  /// Returns whether `replica` has a prefix of the primary's writes.
+  private func hasUsableData(_ replica: Int) -> Bool {
+    !streams[replica].hasDiverged && !replaced.contains { $0.role.replica == replica }
+  }
+
+  /// Returns whether `replica` has the data that an automatic failover requires. That is every
+  /// acknowledged write if writes wait for replicas, and never the case once Patroni has given up
+  /// its standby.
+  private func hasEnoughData(_ replica: Int) -> Bool {
+    guard hasUsableData(replica) else { return false }
     guard waitsForReplicas else { return true }
-    if primary.isAlone, primary.lock != nil { return isManual }
-    return stream.missingCount == 0 && !(primary.isAlone && primary.isWritable)
+    return streams[replica].missingCount == 0
+      && !(primary.isAlone && (primary.isWritable || primary.lock != nil))
   }
 
   /// Returns whether an automatic failover could choose `replica`, if it had the data.
@@ -71,12 +82,12 @@ extension ReplicaGroup {
 
   /// The replicas that an automatic failover can choose.
   var localCandidates: [Int] {
-    followers.filter { hasEnoughData($0, isManual: false) && isAvailable($0) }
+    followers.filter { hasEnoughData($0) && isAvailable($0) }
   }
 
-  /// The replicas in other clusters that somebody can promote, for which they need its API.
-  var remoteCandidates: [Int] {
-    remoteFollowers.filter { hasEnoughData($0, isManual: true) && view[$0].reachesAPI }
+  /// The replicas that somebody can promote, whatever writes they lack. That needs their API.
+  var manualCandidates: [Int] {
+    staleFollowers + remoteFollowers.filter { hasUsableData($0) && view[$0].reachesAPI }
   }
 
   /// Returns the one of `candidates` with the most writes, and of equal ones the nearest.
@@ -99,14 +110,15 @@ extension ReplicaGroup {
       return .noMajority
     }
     if !own.isUp, followers.isEmpty { return .noReplica }
-    if failsOverAt != nil, !needsOtherCluster { return .failover }
-    if needsOtherCluster, plan.promoteAfter == nil {
-      // A primary that has only lost its API needs that API back, and no successor.
-      return own.isUp && !primary.isWritable ? nil : .noPromotion
-    }
-    if needsOtherCluster {
-      let hasData = remoteFollowers.contains { hasEnoughData($0, isManual: true) }
-      return hasData ? .promotion : .staleReplicas
+    if failsOverAt != nil, !needsOperator { return .failover }
+    // A primary that has only lost its API needs that API back, and no successor.
+    if needsOperator, plan.promoteAfter == nil, own.isUp, !primary.isWritable { return nil }
+    if needsOperator {
+      guard (staleFollowers + remoteFollowers).contains(where: hasUsableData) else {
+        return .staleReplicas
+      }
+      if plan.promoteAfter != nil { return .promotion }
+      return remoteFollowers.isEmpty ? .staleReplicas : .noPromotion
     }
     return hasFailureBeenNoticed && !primary.isWritable && followers.contains(where: isAvailable)
       ? .staleReplicas : nil

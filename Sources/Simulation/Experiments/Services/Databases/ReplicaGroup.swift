@@ -8,8 +8,8 @@ import FedsimSimKernel
 /// These invariants hold:
 /// - A write is lost only when a replica that lacks it is promoted, or when a replaced primary
 ///   takes it. Healing never merges two histories.
-/// - If writes wait for replicas, only a replica that has all of them is promoted, unless Patroni
-///   has given up its standby.
+/// - If writes wait for replicas, an automatic failover chooses only a replica that has all of
+///   them. A person promotes the most advanced replica, whatever it lacks.
 /// - An automatic failover stays within a cluster, except in a quorum.
 struct ReplicaGroup: Sendable {
   /// A primary that still takes writes, although another has been promoted.
@@ -36,7 +36,7 @@ struct ReplicaGroup: Sendable {
   private var confirmationCount: Int = 0
   /// The time at which the automatic failover in progress ends; nil if none is in progress.
   private(set) var failsOverAt: SimTime?
-  /// The time since which other clusters have had no working primary; nil while they have one.
+  /// The time since which operators have seen no working primary; nil while they see one.
   private(set) var failedSince: SimTime?
   /// The time at which `update` has to be called even if nothing has changed; nil for never.
   private(set) var nextUpdate: SimTime?
@@ -175,13 +175,13 @@ struct ReplicaGroup: Sendable {
 
   /// Returns the replica to promote now, and keeps the timers that lead to that.
   private mutating func duePromotion(at now: SimTime) -> (Int, Promotion)? {
-    failedSince = hasFailedForOtherClusters ? failedSince ?? now : nil
+    failedSince = hasFailedForOperators ? failedSince ?? now : nil
     let successor = hasFailureBeenNoticed ? mostAdvanced(of: localCandidates) : nil
     failsOverAt = successor == nil ? nil : failsOverAt ?? now + plan.failoverTime
-    if promotionTime ?? .distantFuture <= now, needsOtherCluster,
-      let remote = mostAdvanced(of: remoteCandidates)
+    if promotionTime ?? .distantFuture <= now, needsOperator,
+      let chosen = mostAdvanced(of: manualCandidates)
     {
-      return (remote, .manual)
+      return (chosen, .manual)
     }
     guard let successor, failsOverAt ?? .distantFuture <= now else { return nil }
     let isNear = view[successor].region == view[primary.replica].region
@@ -192,17 +192,31 @@ struct ReplicaGroup: Sendable {
     streams[successor].interrupt(byPartition: false, wasWritable: primary.isWritable, at: now)
     let lost = streams[successor].missed ?? LostWrites(since: now)
     precondition(
-      lost.count == 0 || !waitsForReplicas || primary.isAlone && primary.lock != nil,
-      "a replica was promoted without a write that others had confirmed")
-    history.recordPromotion(kind, lag: waitsForReplicas ? .zero : streams[successor].lagAtBreak)
+      lost.count == 0 || !waitsForReplicas || kind == .manual,
+      "an automatic failover lost a write that other replicas had confirmed")
+    history.recordPromotion(kind, lag: lag(of: successor, kind))
     if primary.isWritable {
       // Without Patroni, a synchronous primary is fenced by the standby that it has lost.
-      let isUnfenced = kind == .manual && !plan.isManaged && (!plan.isSynchronous || newLock != nil)
+      let isUnfenced =
+        view[successor].cluster != view[primary.replica].cluster && !plan.isManaged
+        && (!plan.isSynchronous || newLock != nil)
       replaced.append(ReplacedPrimary(role: primary, isUnfenced: isUnfenced, lost: lost))
     } else {
       history.record(lost)
     }
     makePrimary(successor, without: lost, isManual: kind == .manual, at: now)
+  }
+
+  /// Returns the span of acknowledged writes that `successor` would lack in a busy database. A
+  /// synchronous write has been on its way since a nearer standby began to confirm it.
+  private func lag(of successor: Int, _ kind: Promotion) -> SimDuration {
+    let own = streams[successor]
+    guard waitsForReplicas else { return own.lagAtBreak }
+    let confirming = standbys.map { streams[$0] }.filter {
+      $0.missed?.brokeAt ?? .distantFuture >= own.missed?.brokeAt ?? .zero
+    }
+    guard kind == .manual, let wait = confirming.map(\.roundTrip).min() else { return .zero }
+    return max(.zero, own.lagAtBreak - wait - Self.flushTime)
   }
 
   private mutating func makePrimary(

@@ -26,6 +26,8 @@ struct ReplicaView: Sendable {
     var isReady: Bool = true
     /// Whether it can write to the API of its cluster.
     var reachesAPI: Bool = true
+    /// The writes of its Patroni, if it has one.
+    var lockWrites: LockWrites = LockWrites()
     /// Whether its region is cut off from the rest of the world, and so from the operators.
     var isIsolated: Bool = false
 

@@ -57,10 +57,19 @@ extension ServiceClients {
       return waitsForMark ? table.blocker(ofDeadPod: primary) : nil
     }
     let cluster = table.cluster(ofPod: primary)
-    if cluster < table.states.count, let blocker = table.states[cluster].blocker, blocker.stopsAPI {
+    let state = cluster < table.states.count ? table.states[cluster] : ControlPlaneState()
+    // Elections and restarts of API servers follow from a bad link, if there is one.
+    let hasBadLink = !context.engine.activeLinkFaults.isEmpty
+    if let blocker = state.blocker, blocker.stopsAPI,
+      !hasBadLink || ![.etcdElection, .apiServers].contains(blocker)
+    {
       return blocker
     }
-    return lock.isExpired ? nil : .lockExpiry
+    let own = group.view[group.primary.replica]
+    guard own.isUp, own.lockWrites.areLate || group.localCandidates.isEmpty else {
+      return lock.isExpired ? nil : .lockExpiry
+    }
+    return state.hasSlowDisk ? .slowDisk : .lockRenewal
   }
 }
 

@@ -58,12 +58,13 @@ extension ServiceClients {
     hops[Int(slot)][index].tried.append(site)
     if let id = call.operation { recordCall(id, of: hop, at: site, &context) }
     var server = CallAttempt.Server(service: hop.service, place: site)
-    let path: PathID
+    let (path, origin): (PathID, Station)
     switch hop.source {
     case .client(let load):
       (call.site, call.entryPlace) = (SiteIndex(site), site)
-      path = network.paths(of: load, to: site).out
-    case .ingress(let from): path = network.path(from: from, to: site)
+      (path, origin) = (network.paths(of: load, to: site).out, context.loads[load].station)
+    case .ingress(let from):
+      (path, origin) = (network.path(from: from, to: site), network.places[from])
     case .node(let node):
       let from = context.endpoints.nodes[node].place
       guard let pod = choosePod(of: hop.service, in: ClusterID(site), from: node, &context) else {
@@ -75,7 +76,12 @@ extension ServiceClients {
         connections.open(id, on: .init(site: call.site, entry: node, pod: pod), at: context.now)
       }
       (server.place, server.pod) = (context.endpoints.place(ofPod: pod), pod)
-      path = network.path(from: from, to: server.place)
+      (path, origin) = (network.path(from: from, to: server.place), network.places[from])
+    }
+    if hop.timeLeft != nil,
+      context.engine.refusesConnection(from: origin, to: network.places[server.place])
+    {
+      hops[Int(slot)][index].timeLeft = context.engine.network.medianDelay(of: path) * 2
     }
     forward(&call, slot, to: server, on: path, after: delay, &context)
   }

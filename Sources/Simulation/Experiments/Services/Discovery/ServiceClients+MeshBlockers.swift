@@ -16,9 +16,11 @@ extension ServiceClients {
     let places = servingPlaces(of: hop.service, context)
     guard !places.isEmpty else { return waitsForHub(hop, context) ? .hubFailover : .noPods }
     guard places.contains(where: { reaches($0, from: hop.source, context) }) else {
-      return .partition
+      return inCluster == .packetLoss ? .packetLoss : .partition
     }
-    guard let federation = context.engine.plan.federation else { return nil }
+    guard let federation = context.engine.plan.federation,
+      context.looksUpEndpoints || !federation.system.forwardsLookups
+    else { return nil }
     if site != nil, hop.timeLeft != nil, mesh.ejects { return .ejection }
     if let site, site >= context.engine.groups.count { return .staticEndpoints }
     let isUp = context.engine.members[hop.member].isUp
@@ -30,19 +32,23 @@ extension ServiceClients {
         return client.ignoresTimeToLive ? .ignoredTTL : .nameCache
       }
     }
-    guard isLost else { return .endpointSync }
-    if federation.staleEndpoints == .keep { return .keptEndpoints }
-    return !isUp ? .endpointSync : federation.peerHealth == nil ? .watchTimeout : .peerProbes
+    if isLost, federation.staleEndpoints == .keep { return .keptEndpoints }
+    guard isUp else { return .frozenRoutes }
+    guard isLost else {
+      return site == nil && hasWithdrawnPods(hop, context) ? .withdrawnEndpoints : .endpointSync
+    }
+    return federation.peerHealth == nil ? .watchTimeout : .peerProbes
   }
 
   private func reaches(_ place: Int, from source: MeshHop.Source, _ context: ClientContext) -> Bool
   {
-    switch source {
-    case .client(let load): !context.engine.isCut(network.paths(of: load, to: place))
-    case .ingress(let site): network.connects(site, place, context.engine)
-    case .node(let node):
-      network.connects(context.endpoints.nodes[node].place, place, context.engine)
-    }
+    let paths: RoundTripPath =
+      switch source {
+      case .client(let load): network.paths(of: load, to: place)
+      case .ingress(let site): network.paths(between: site, and: place)
+      case .node(let node): network.paths(between: context.endpoints.nodes[node].place, and: place)
+      }
+    return ![paths.out, paths.back].contains(where: context.engine.network.dropsEverything)
   }
 
   /// Returns whether the whole of `site` is down, or cut off from `source`.
@@ -61,6 +67,14 @@ extension ServiceClients {
     guard !context.looksUpEndpoints else { return context.servingSites(of: ServiceID(service)) }
     let table = context.endpoints
     return table.podsByService[service].filter(table.isRunning).map(table.place(ofPod:))
+  }
+
+  /// Returns whether the cluster of the caller has withdrawn one in which the service has pods.
+  private func hasWithdrawnPods(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    let local = context.engine.cluster(of: hop.member)
+    return context.federation?.withdrawnClusters(in: local, context.engine).members.contains {
+      context.readyEndpoints(of: ServiceID(hop.service), at: $0.number) > 0
+    } ?? false
   }
 
   /// Returns whether the service of `hop` has pods in a lost cluster, which a hub could move.
