@@ -53,7 +53,7 @@ final class PageTests: XCTestCase {
     "Sources/Documentation/kubernetes.md": 1_350,
     "Sources/Documentation/users.md": 1_400,
     "Sources/Documentation/databases.md": 1_000,
-    "Sources/Documentation/model.md": 1_600,
+    "Sources/Documentation/model.md": 1_620,
     "Sources/Documentation/discovery.md": 720,
     "Sources/Documentation/federating.md": 1_200,
     "Sources/Documentation/validation.md": 2_900,

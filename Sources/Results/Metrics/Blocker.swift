@@ -71,6 +71,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case lockExpiry
   /// A primary is read-only, because its API writes fail or take too long.
   case lockRenewal
+  /// The same, although failsafe mode is on, because a replica has not answered in time.
+  case failsafeTimeout
   /// A volume is still attached to a dead node.
   case volumeDetach
   /// A pod is marked as not ready, but a kube-proxy still routes to it.

@@ -53,6 +53,8 @@ public enum QueueKind: String, CaseIterable, Sendable {
   case bandwidth
   /// The TCP window of a connection.
   case window
+  /// TCP's slow start, in which a burst waits although the window would allow it.
+  case slowStart
   /// Retransmission after packet loss.
   case packetLoss
 }

@@ -65,6 +65,19 @@ final class SlowDatabaseTests: XCTestCase {
     }
   }
 
+  func testALockIsRegainedSoonAfterPacketLossEnds() throws {
+    try LongRun.require()
+    for seed: UInt64 in 1...4 {
+      let faults = ["b", "c"].map { "linkLoss, between: [a, \($0)], loss: 95%" }
+      let outcome = try simulate(
+        yaml: scenario(faults, replicas: 1), [#"kubernetes.controlPlane={ "b": 3 }"#], seed: seed)
+      // Some renewals get through, and nothing outlasts the fault by more than a loop.
+      XCTAssertGreaterThan(outcome.seconds(.callDowntime, .value), 0)
+      XCTAssertLessThan(outcome.seconds(.callDowntime, .value), 100)
+      XCTAssertLessThan(outcome.seconds(.apiDowntime, .value), 100)
+    }
+  }
+
   func testFailsafeModeHoldsTheLockOnlyIfTheReplicasAnswerInTime() throws {
     try LongRun.require()
     let held = try simulate(yaml: scenario(slowDisks(12_000), replicas: 3, failsafe: true))
@@ -107,6 +120,11 @@ final class SlowDatabaseTests: XCTestCase {
         yaml: metro(kubernetes, "replication: \(kind), promoteAfter: 70s", rate: 200))
       XCTAssertEqual(manual.seconds(.callDowntime, .value), 70, accuracy: 1, kind)
       XCTAssertEqual(manual.sum(.dataLostWrites), 14, accuracy: 2, kind)
+    }
+    for seed: UInt64 in 1...4 {
+      let text = metro(stretched, "replication: primary, promoteAfter: 70s", rate: 1)
+      XCTAssertEqual(
+        try simulate(yaml: text, seed: seed).seconds(.callDowntime, .value), 70, accuracy: 6)
     }
     let quiet = try simulate(
       yaml: metro(separate, "replication: primary, promoteAfter: 5s", rate: 2))

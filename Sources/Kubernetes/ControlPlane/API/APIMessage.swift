@@ -129,7 +129,9 @@ public struct APIMessage: Sendable {
   public var server: Int { connection.server }
   public var isToServer: Bool { if case .request = body { true } else { false } }
   /// Whether it is the only message in flight on its connection, so that no other holds it up.
-  public var travelsAlone: Bool { connection.client.kind == .lockClient }
+  public var travelsAlone: Bool {
+    connection.client.kind == .lockClient || connection.client.kind == .user
+  }
   public var isResponse: Bool { if case .response = body { true } else { false } }
 
   /// The time that the server spends on the message, which adds to its network delay. That of a

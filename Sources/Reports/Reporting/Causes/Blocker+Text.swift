@@ -62,7 +62,7 @@ extension Blocker {
     case .noQuorum: ("no quorum", "the loss of etcd's quorum\(place)", "groups.members")
     case .slowDisk: ("slow disk", "the slowed-down disk", "faults.extra")
     case .etcdElection:
-      outcome.repeatedElections.map { ("etcd elections", $0.text, $0.setting) }
+      outcome.failingElections.map { ("etcd elections", $0.text, $0.setting) }
         ?? ("etcd election", "the election of an etcd leader\(place)", nil)
     case .apiServers: ("no API server", "API servers that are down or restarting\(place)", nil)
     case .manager: ("new manager", "the wait for a new controller manager\(place)", nil)
@@ -168,8 +168,13 @@ extension Blocker {
     case .lockRenewal:
       (
         "lock renewal",
-        "API writes that are too slow to renew the lock of \(service), which makes it read-only",
-        nil
+        "renewals of the lock of \(service) that fail or time out, which makes it read-only", nil
+      )
+    case .failsafeTimeout:
+      (
+        "failsafe mode",
+        "a replica of \(service) that failsafe mode cannot reach within 2 s while the lock "
+          + "cannot be renewed", nil
       )
     case .promotion:
       (

@@ -4,6 +4,7 @@ import FedsimText
 
 /// The resource, such as a CPU, disk or link, in whose queue work waited longest.
 struct Bottleneck {
+  let kind: QueueKind
   let cause: RootCause
 
   /// Finds the queue with the largest total wait, among those that pass `isWanted`, have a mean
@@ -29,6 +30,7 @@ struct Bottleneck {
       at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])", in: outcome
     )
     let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
+    self.kind = kind
     self.cause = isFault ? RootCause(cause.text, "faults.loss") : cause
   }
 }
@@ -58,6 +60,7 @@ extension QueueKind {
     case .slowDisk: RootCause("the slowed-down disk\(location)", "faults.extra")
     case .bandwidth: RootCause("the bandwidth of the link\(location)", "bandwidth")
     case .window: RootCause("the TCP window of the link\(location)", "window")
+    case .slowStart: RootCause("TCP's slow start on the link\(location)", nil)
     case .packetLoss: RootCause("packet loss on the link\(location)", "loss")
     }
   }

@@ -62,7 +62,8 @@ extension DowntimeStage {
       return RootCause(
         "the followers' wait for the election timeout", "groups.electionTimeout")
     case .election:
-      return RootCause("repeated rounds of the leader election", "groups.electionTimeout")
+      return facts.outcome.failingElections
+        ?? RootCause("repeated rounds of the leader election", "groups.electionTimeout")
     case .forcedElection:
       return RootCause(
         "an election forced by a returning member without pre-vote", "groups.preVote")

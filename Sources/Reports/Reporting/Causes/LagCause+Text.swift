@@ -38,7 +38,7 @@ extension LagCause {
       RootCause("agents committing one batch of copies at a time", "federation.batchLimit")
     case .link:
       Bottleneck(in: outcome, waitingAtLeast: 0) {
-        [.bandwidth, .window, .packetLoss].contains($0)
+        [.bandwidth, .window, .slowStart, .packetLoss].contains($0)
       }?.cause
         ?? QueueKind.bandwidth.cause(in: outcome)
     case .gossip:

@@ -134,9 +134,11 @@ struct LatencyCauses {
       in: outcome, waitingAtLeast: time / 10, lasting: row == .writeTail ? 500_000_000 : length / 20
     ) {
       isFault || $0 != .slowDisk && ($0 != .packetLoss || outcome.settings["faults.loss"] == nil)
-    }?.cause
+    }
     // Lost leadership outranks the queue that it causes.
-    return queue?.setting == "window" ? outcome.repeatedElections ?? queue : queue
+    return queue.map {
+      [.window, .slowStart].contains($0.kind) ? outcome.repeatedElections ?? $0.cause : $0.cause
+    }
   }
 
   private func causeOfDelay(_ time: Int64) -> RootCause {

@@ -12,19 +12,36 @@ extension Outcome {
     return isRepeated ? causeOfStepDowns(areRepeated: true) : nil
   }
 
+  /// Why a connected majority has gone without a leader for ten election timeouts, if slow links or
+  /// repeated elections explain that; otherwise nil.
+  var failingElections: RootCause? {
+    let leaderless = value(.leaderless, .value).present.max() ?? 0
+    guard leaderless / 10 > duration(ofSetting: "groups.electionTimeout") ?? .max else {
+      return repeatedElections
+    }
+    return repeatedElections ?? causeInLinks("elections that never settle")
+  }
+
   /// Returns why a leader that works has lost its role. Only a load that can fill a TCP window is
   /// held up by it; otherwise the window fills with the entries that new leaders send again.
   func causeOfStepDowns(areRepeated: Bool) -> RootCause {
     let elections = areRepeated ? "elections that never settle" : "an election"
     let isFull = hasData(.overloadOffered, filter: Labels(.kind, QueueKind.window.rawValue))
     if let queue = Bottleneck(
-      in: self, waitingAtLeast: 100_000_000, where: { $0 != .window || isFull })
+      in: self, waitingAtLeast: 100_000_000,
+      where: { $0 != .slowStart && ($0 != .window || isFull) })
     {
       return RootCause(
         "\(areRepeated ? "repeated elections" : elections) after heartbeats "
           + "were delayed by \(queue.cause.text)",
         queue.cause.setting)
     }
+    return causeInLinks(elections)
+      ?? RootCause("followers timing out on a working leader", "groups.electionTimeout")
+  }
+
+  /// Returns `elections` with the round trip that is long for their timeout; nil if none is.
+  private func causeInLinks(_ elections: String) -> RootCause? {
     let key = "groups.electionTimeout"
     if settings["faults.rtt"] != nil {
       return RootCause("\(elections) while the fault delays a link", key)
@@ -34,7 +51,7 @@ extension Outcome {
       return own.flatMap { from in own.map { roundTrips[from][$0] } }
     }
     guard let trip = trips.max(), trip > (duration(ofSetting: key) ?? .max) / 4 else {
-      return RootCause("followers timing out on a working leader", key)
+      return nil
     }
     return RootCause("\(elections) at a round trip of \(PlainNumber.duration(trip))", key)
   }

@@ -110,6 +110,7 @@ struct ReplicatedDatabase {
     let lifetime = max(20, read[0])
     let retry = min(max(3, read[2]), (lifetime - 1) / 2)
     let loop = retry < read[2] ? 1 : min(max(1, read[1]), lifetime - 2 * retry)
+    if [lifetime, loop, retry] != read { ignored.append("timers that Patroni itself adjusts") }
     for (index, (key, time)) in zip(["ttl", "loopWait", "retryTimeout"], [lifetime, loop, retry])
       .enumerated()
     where given[index] != nil || time != defaults[index] {

@@ -90,7 +90,9 @@ extension PlanBuilder {
     if service.isSynchronous, (service.isManaged ? homes : counts.reduce(0, +)) == 1 {
       rejectIfSet(
         "synchronous", in: view, "needs a second \(service.isManaged ? "region" : "replica")",
-        help: "no write could ever be confirmed")
+        help: service.isManaged
+          ? "remove it: its zones already fail over without a loss"
+          : "no write could ever be confirmed")
     }
   }
 

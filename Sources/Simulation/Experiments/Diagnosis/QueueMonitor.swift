@@ -113,13 +113,12 @@ struct QueueMonitor: Sendable {
     return links.filter { queue, _ in
       let ends = [queue.from, queue.to].filter(regions.contains)
       let link = queue.from * engine.network.regionCount + queue.to
-      let fullWindowWait = engine.network.congestion.backlog(by: .window, on: link, at: engine.now)
       // The load does not limit what a federation sends between its clusters.
       let leavesCluster =
         engine.plan.federation != nil && (ends.count == 1 || queue.from == queue.to)
       return !ends.isEmpty && ends.allSatisfy(served.contains)
         && (leavesCluster || mostBytes >= Self.capacity(ofLink: link, engine))
-        && (queue.kind != .window || fullWindowWait >= Self.saturated)
+        && queue.kind != .slowStart
     }
   }
 
@@ -179,16 +178,13 @@ struct QueueMonitor: Sendable {
   private static func linkQueueWaits(_ engine: Engine) -> [QueueWait] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
-    let kinds: [([Congestion.DelayCause], QueueKind)] = [
-      ([.bandwidth], .bandwidth), ([.window, .slowStart], .window), ([.loss], .packetLoss),
+    let kinds: [(Congestion.DelayCause, QueueKind)] = [
+      (.bandwidth, .bandwidth), (.window, .window), (.slowStart, .slowStart), (.loss, .packetLoss),
     ]
     var queues: [QueueWait] = []
     for link in 0..<count * count {
-      for (causes, kind) in kinds {
-        var wait = SimDuration.zero
-        for cause in causes {
-          wait = max(wait, engine.network.congestion.backlog(by: cause, on: link, at: now))
-        }
+      for (cause, kind) in kinds {
+        let wait = engine.network.congestion.backlog(by: cause, on: link, at: now)
         guard wait >= .milliseconds(1) else { continue }
         queues.append((QueueLocation(kind: kind, from: link / count, to: link % count), wait))
       }

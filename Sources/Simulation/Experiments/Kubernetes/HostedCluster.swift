@@ -234,18 +234,17 @@ struct HostedCluster: Sendable {
     backlogs[path, default: Backlog()].messages.append((message, context.now))
   }
 
-  /// Sends `message` once, and returns whether it will arrive.
+  /// Sends `message` once, and returns false if it has to be sent again.
   private mutating func transmit(
     _ message: APIMessage, on path: Int, _ context: inout ClientContext
   ) -> Bool {
-    let bytes = Engine.requestBytes + message.size
-    let arrival =
-      message.travelsAlone
-      ? context.engine.sendAlone(bytes: bytes, on: paths[path], as: .client)
-      : context.engine.send(
-        bytes: bytes, on: paths[path], as: .client,
-        isBulk: message.isResponse && message.size > Self.bulkSize)
-    guard let arrival else { return false }
+    guard
+      let arrival = context.engine.send(
+        bytes: Engine.requestBytes + message.size, on: paths[path], as: .client,
+        isBulk: message.isResponse && message.size > Self.bulkSize, isAlone: message.travelsAlone)
+    else { return false }
+    // Its client has closed the connection long before, which ends the retransmissions.
+    if message.travelsAlone, arrival - context.now > backlogLifetime { return true }
     let slot = messages.insert(message)
     schedule(.deliver(slot), at: arrival + message.processingTime(&processingDraws), &context)
     return true

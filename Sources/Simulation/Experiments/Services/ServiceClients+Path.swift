@@ -294,7 +294,7 @@ extension ServiceClients {
 extension ClientContext {
   /// Sends a request or response over `path`, and returns when it arrives; nil if it is lost.
   fileprivate mutating func sendCall(on path: PathID) -> SimTime? {
-    engine.sendAlone(bytes: Engine.requestBytes, on: path, as: .client)
+    engine.send(bytes: Engine.requestBytes, on: path, as: .client, isAlone: true)
   }
 }
 

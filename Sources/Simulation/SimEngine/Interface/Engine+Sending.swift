@@ -30,26 +30,18 @@ extension Engine {
 
   /// Sends `bytes` over `path`, and returns when they arrive, or nil if they are lost. The bytes
   /// may stand for the same message on several `connections`. A bulk transfer shares the link with
-  /// later messages instead of delaying them.
+  /// later messages instead of delaying them, and one that `isAlone` has a connection of its own.
   public mutating func send(
-    bytes: Int, on path: PathID, as kind: TrafficKind, connections: Int = 1, isBulk: Bool = false
+    bytes: Int, on path: PathID, as kind: TrafficKind, connections: Int = 1, isBulk: Bool = false,
+    isAlone: Bool = false
   ) -> SimTime? {
     countTraffic(bytes: bytes, messages: connections, on: path, as: kind)
     let outcome =
       isBulk
       ? network.sendBulk(on: path, bytes: bytes, at: now)
-      : network.send(on: path, bytes: bytes, connections: max(1, connections), at: now)
+      : network.send(
+        on: path, bytes: bytes, connections: max(1, connections), isAlone: isAlone, at: now)
     guard case .arrives(let arrival) = outcome else { return nil }
-    return arrival
-  }
-
-  /// Sends a client's message of `bytes` on a connection of its own between the ends of `path`.
-  /// Returns when it arrives, or nil if it is lost.
-  public mutating func sendAlone(bytes: Int, on path: PathID, as kind: TrafficKind) -> SimTime? {
-    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
-    guard case .arrives(let arrival) = network.sendAlone(on: path, bytes: bytes, at: now) else {
-      return nil
-    }
     return arrival
   }
 

@@ -128,9 +128,10 @@ public struct Network: Sendable {
   public func isWithinZone(_ id: PathID) -> Bool { streams[Int(id.index)].isWithinZone }
 
   /// Sends `bytes` on path `id` and returns whether and when they arrive. `bytes` may be the total
-  /// of one message that is sent on several `connections`.
+  /// of one message that is sent on several `connections`. A message that `isAlone` on a connection
+  /// of its own neither waits for the lost packets of others, nor holds up later ones.
   public mutating func send(
-    on id: PathID, bytes: Int, connections: Int = 1, at now: SimTime
+    on id: PathID, bytes: Int, connections: Int = 1, isAlone: Bool = false, at now: SimTime
   ) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
@@ -138,8 +139,11 @@ public struct Network: Sendable {
     traffic[link].bytes += Int64(bytes)
     if streams[i].cuts > 0 || streams[i].passesFrom > now { return .lost }
     if !streams[i].buffer.isEmpty, !streams[i].buffer.hasRoom(at: now) { return .lost }
+    // On a clear path, a message can share the stream of the others without a difference.
+    let isSeparate = isAlone && !isClear(id, within: .milliseconds(200), at: now)
+    if isSeparate { streams[i].recovery = LossRecovery() }
     var departure = now
-    if let window = links[link].window {
+    if let window = links[link].window, !isSeparate {
       departure =
         now
         + streams[i].window.wait(
@@ -166,23 +170,11 @@ public struct Network: Sendable {
       congestion.record(wait, by: .loss, on: link, at: now)
       arrival = arrival + wait
     }
-    if links[link].isReliable {
+    if links[link].isReliable, !isSeparate {
       arrival = max(arrival, streams[i].lastArrival)
       streams[i].lastArrival = arrival
     }
     return .arrives(at: arrival)
-  }
-
-  /// Sends a small message on a connection of its own between the ends of path `id`. A lost packet
-  /// then delays only that message, and not the ones after it.
-  public mutating func sendAlone(on id: PathID, bytes: Int, at now: SimTime) -> SendOutcome {
-    let i = Int(id.index)
-    guard lossPartsPerMillion(ofStream: i) > 0 else { return send(on: id, bytes: bytes, at: now) }
-    count(packets: 1, bytes: bytes, on: id)
-    streams[i].recovery = LossRecovery()
-    guard streams[i].cuts == 0, let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now)
-    else { return .lost }
-    return .arrives(at: now + sampleDelay(ofStream: i) + wait)
   }
 
   /// Returns the delay that retransmissions add to a packet on stream `i`; nil if it never arrives.

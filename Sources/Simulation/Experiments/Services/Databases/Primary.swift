@@ -14,13 +14,14 @@ struct Primary: Sendable {
   /// Whether it runs without a synchronous standby until one connects, so that writes wait for
   /// nobody. Patroni decides that, or the person who promotes it.
   private(set) var isAlone: Bool
-  /// The time at which Patroni will do that; nil while there is a standby.
+  /// The time at which one of them will do that; nil while there is a standby, or if neither will.
   private var givesUpAt: SimTime?
 
-  init(_ replica: Int, lock: PrimaryLock?, isAlone: Bool = false) {
+  init(_ replica: Int, lock: PrimaryLock?, isAlone: Bool = false, aloneFrom: SimTime? = nil) {
     self.replica = replica
     self.lock = lock
     self.isAlone = isAlone
+    givesUpAt = aloneFrom
   }
 
   /// Returns the next time after `now` at which its state can change by itself; nil for none.
@@ -52,7 +53,10 @@ struct Primary: Sendable {
       isAlone = false
       givesUpAt = nil
     }
-    guard let lock, !isConnected else { return }
+    guard let lock, !isConnected else {
+      isAlone = isAlone || givesUpAt ?? .distantFuture <= now
+      return
+    }
     let time = givesUpAt ?? lock.timeToGiveUpStandby(lostAt: now, isSilent: isSilent)
     givesUpAt = time
     isAlone = isAlone || time <= now && isWritable && view[replica].reachesAPI

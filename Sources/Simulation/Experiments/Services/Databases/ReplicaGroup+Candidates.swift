@@ -35,9 +35,9 @@ extension ReplicaGroup {
   }
 
   /// The replicas of the primary's own cluster that only the lack of some writes keeps from an
-  /// automatic failover, once that is due.
+  /// automatic failover, once the primary is down or that is due.
   private var staleFollowers: [Int] {
-    guard plan.replication != .quorum, hasFailureBeenNoticed else { return [] }
+    guard plan.replication != .quorum, hasFailureBeenNoticed || !own.isUp else { return [] }
     return followers.filter { isAvailable($0) && hasUsableData($0) && !hasEnoughData($0) }
   }
 

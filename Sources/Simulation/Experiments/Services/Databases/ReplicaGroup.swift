@@ -229,8 +229,11 @@ struct ReplicaGroup: Sendable {
         streams[other].follow(primaryWithout: lost, at: now)
       }
     }
+    // The person who would have promoted it releases a successor that finds no standby.
+    let release = plan.isSynchronous && newLock == nil && !isManual ? promotionTime : nil
     primary = Primary(
-      successor, lock: newLock, isAlone: plan.isSynchronous && (isManual || newLock != nil))
+      successor, lock: newLock, isAlone: plan.isSynchronous && (isManual || newLock != nil),
+      aloneFrom: release)
     failsOverAt = nil
     failedSince = nil
     followPrimary(at: now)

@@ -58,17 +58,11 @@ extension ServiceClients {
     }
     let cluster = table.cluster(ofPod: primary)
     let state = cluster < table.states.count ? table.states[cluster] : ControlPlaneState()
-    // Elections and restarts of API servers follow from a bad link, if there is one.
-    let hasBadLink = !context.engine.activeLinkFaults.isEmpty
-    if let blocker = state.blocker, blocker.stopsAPI,
-      !hasBadLink || ![.etcdElection, .apiServers].contains(blocker)
-    {
-      return blocker
-    }
     let own = group.view[group.primary.replica]
-    guard own.isUp, own.lockWrites.areLate || group.localCandidates.isEmpty else {
-      return lock.isExpired ? nil : .lockExpiry
-    }
+    let isStuck = own.isUp && (own.lockWrites.areLate || group.localCandidates.isEmpty)
+    if isStuck, services[service].patroni.hasFailsafeMode { return .failsafeTimeout }
+    if let blocker = state.blocker, blocker.stopsAPI { return blocker }
+    guard isStuck else { return lock.isExpired ? nil : .lockExpiry }
     return state.hasSlowDisk ? .slowDisk : .lockRenewal
   }
 }
