@@ -14,11 +14,16 @@ extension FederationState {
     if transport.isFull[cluster], engine.output.applied.allSatisfy({ isForeign($0, engine) }) {
       return hasForeignChanges.insert(cluster)
     }
-    for entry in engine.output.applied where !entry.data.isEmpty {
-      handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
+    var hasNewLeader = false
+    for entry in engine.output.applied {
+      // A new leader commits an empty entry.
+      if entry.data.isEmpty {
+        hasNewLeader = true
+      } else {
+        handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
+      }
     }
-    // A new leader commits an empty entry.
-    if transport.localMembers[cluster] == m, engine.output.applied.contains(where: \.data.isEmpty) {
+    if hasNewLeader, transport.localMembers[cluster] == m {
       publishMissedEndpoints(of: cluster, &engine)
     }
     notifyAgentOfStoreChange(m, &engine)
