@@ -74,7 +74,10 @@ final class CauseTests: XCTestCase {
       #"{ "at": "9s", "kind": "linkDelay", "between": \#($0), "rtt": "3s" }"#
     }
     let fault = "faults=[\(delays.joined(separator: ","))]"
-    for distance in [[links("950ms")], [links("1200ms")], [links("10ms"), fault]] {
+    for distance in [
+      [links("950ms")], [links("1200ms")], [links("10ms"), fault],
+      [links("10ms"), fault, "groups.0.preVote=false"],
+    ] {
       try check(far + distance, names: "groups.electionTimeout", cure: "10s", .operationsFailed)
       XCTAssertFalse(try outcome(far + distance).hasData(.overloadOffered), "\(distance)")
     }

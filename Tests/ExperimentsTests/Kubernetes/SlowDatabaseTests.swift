@@ -78,6 +78,14 @@ final class SlowDatabaseTests: XCTestCase {
     }
   }
 
+  func testUsersWhosePacketsAreLostBlameTheLink() throws {
+    let text = scenario(["linkLoss, between: [a, b], loss: 99%"], replicas: 1)
+    let outcome = try simulate(
+      yaml: text, ["duration=50s", "load.0.inCluster=false", "load.0.from=b"])
+    XCTAssertGreaterThan(outcome.sum(.callsFailed), 100)
+    XCTAssertEqual(outcome.sum(.callRootCauses, [.kind: "noSite"]), 0)
+  }
+
   func testFailsafeModeHoldsTheLockOnlyIfTheReplicasAnswerInTime() throws {
     try LongRun.require()
     let held = try simulate(yaml: scenario(slowDisks(12_000), replicas: 3, failsafe: true))

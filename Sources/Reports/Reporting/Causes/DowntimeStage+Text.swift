@@ -65,8 +65,9 @@ extension DowntimeStage {
       return facts.outcome.failingElections
         ?? RootCause("repeated rounds of the leader election", "groups.electionTimeout")
     case .forcedElection:
-      return RootCause(
-        "an election forced by a returning member without pre-vote", "groups.preVote")
+      return facts.outcome.failingElections
+        ?? RootCause(
+          "an election forced by a returning member without pre-vote", "groups.preVote")
     case .spuriousElection:
       let timeout = facts.outcome.duration(ofSetting: "groups.electionTimeout") ?? .max
       return facts.outcome.repeatedElections

@@ -71,7 +71,7 @@ extension ServiceClients {
         )
       }
     // Without a cut, a packet is lost only if its retransmissions are lost too.
-    case .timeout, .unreachable:
+    case .timeout, .unreachable, .noSite:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
       let regions =
         [context.loads[call.load].plan.region] + places.map { network.places[$0].region }
