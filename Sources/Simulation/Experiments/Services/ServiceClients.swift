@@ -100,7 +100,7 @@ struct ServiceClients: ClientKind {
     case .refresh: refresh(&context)
     case .replicasAffected:
       Self.updateLightClusters(&context)
-      states.updateDatabases(&context)
+      states.updateDatabases(runsTimers: false, &context)
     case .lookup(let event):
       router?.handle(event, &context)
       takeRoutedLookups(&context)

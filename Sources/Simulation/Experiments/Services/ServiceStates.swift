@@ -49,17 +49,17 @@ struct ServiceStates: Sendable {
     databases.contains { $0?.nextUpdate ?? .distantFuture <= now }
   }
 
-  mutating func updateDatabases(_ context: inout ClientContext) {
+  mutating func updateDatabases(runsTimers: Bool, _ context: inout ClientContext) {
     context.endpoints.updateManagedInstances(lostRegions: context.engine.lostRegions)
     for service in services.indices {
-      databases[service]?.update(context.endpoints, network, context.engine)
+      databases[service]?.update(context.endpoints, network, runsTimers: runsTimers, context.engine)
       context.endpoints.leaders[service] = databases[service]?.primary
     }
   }
 
   /// Works out the leaders and the state of each site in Kubernetes clusters.
   mutating func update(_ context: inout ClientContext) {
-    updateDatabases(&context)
+    updateDatabases(runsTimers: true, &context)
     for service in services.indices {
       for site in siteStates[service].indices {
         siteStates[service][site] = findState(of: site, for: service, &context)

@@ -63,17 +63,21 @@ struct Database: Sendable {
     group?.acknowledge(writeAt: time, by: replica, at: now)
   }
 
-  /// Follows a change of the pods or the network, or the expiry of a timer.
-  mutating func update(_ table: EndpointTable, _ network: CallNetwork, _ engine: Engine) {
+  /// Follows a change of the pods or the network, or the expiry of a timer. Without
+  /// `runsTimers`, a fault that changes nothing for the replicas does not make a timer act sooner.
+  mutating func update(
+    _ table: EndpointTable, _ network: CallNetwork, runsTimers: Bool, _ engine: Engine
+  ) {
     findPods(table, at: engine.now)
     guard !pods.isEmpty else { return }
     let view = view(table, network, engine)
+    let isDue = runsTimers || group?.view != view
     if group == nil {
       let first = view.replicas.firstIndex { $0.region == plan.regions.first } ?? 0
       group = ReplicaGroup(plan, view, primary: first, phase: phase)
       targets = IndexedTable(repeating: first, count: table.nodes.count)
     }
-    group?.update(view, at: engine.now)
+    if isDue { group?.update(view, at: engine.now) }
     announcePrimary(table, network, engine)
     let shutdowns = pods.map { table.pods[$0].stopsAt }.filter { $0 > engine.now }
     nextUpdate = (shutdowns + [group?.nextUpdate].compactMap(\.self)).min()

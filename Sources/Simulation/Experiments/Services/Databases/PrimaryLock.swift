@@ -3,7 +3,7 @@ import FedsimPlans
 import FedsimSimKernel
 
 /// What has become of the API writes that one Patroni makes in its loops.
-struct LockWrites: Sendable {
+struct LockWrites: Equatable, Sendable {
   /// The time at which etcd last committed one; nil if it has not.
   private(set) var lastStored: SimTime?
   /// Whether the last loop has given up after `retryTimeout`.

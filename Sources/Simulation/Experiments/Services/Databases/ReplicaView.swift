@@ -2,8 +2,8 @@ import FedsimSimKernel
 
 /// The true state of a database's replicas at one moment, which is the input of a `ReplicaGroup`.
 /// A replica is a volume, so it keeps its index when its pod is replaced.
-struct ReplicaView: Sendable {
-  struct Replica: Sendable {
+struct ReplicaView: Equatable, Sendable {
+  struct Replica: Equatable, Sendable {
     enum State: Sendable {
       case running
       /// It still answers, but is being shut down in good order.
@@ -34,7 +34,7 @@ struct ReplicaView: Sendable {
     var isUp: Bool { state == .running || state == .stopping }
   }
 
-  struct Link: Sendable {
+  struct Link: Equatable, Sendable {
     var roundTrip: SimDuration
     var isCut: Bool = false
   }
