@@ -42,7 +42,7 @@ final class SplitFaultTests: XCTestCase {
       """
 
   /// Each fault with the scenarios that it can hit. Each names its victims, because a second fault
-  /// of "one node" or of "the leader" chooses anew.
+  /// of "one node" or of "the leader" would hit another.
   private static let faults: [(kind: String, keys: String, scenarios: [String])] = [
     ("endpoints", "service: web, group: b, ready: 1", [mesh, hub]),
     ("endpoints", "service: web, group: c, ready: 0", [mesh, hub]),
