@@ -86,6 +86,15 @@ final class SlowDatabaseTests: XCTestCase {
     XCTAssertEqual(outcome.sum(.callRootCauses, [.kind: "noSite"]), 0)
   }
 
+  func testHarmlessPacketLossIsNotBlamedForALostSite() throws {
+    let faults = ["linkLoss, between: [a, b], loss: 0.1%", "regionLoss, region: a"]
+    let outcome = try simulate(
+      yaml: scenario(faults, replicas: 1),
+      ["duration=40s", "load.0.inCluster=false", "load.0.from=b"])
+    XCTAssertGreaterThan(outcome.sum(.callsFailed), 50)
+    XCTAssertEqual(outcome.sum(.callRootCauses, [.kind: "packetLoss"]), 0)
+  }
+
   func testFailsafeModeHoldsTheLockOnlyIfTheReplicasAnswerInTime() throws {
     try LongRun.require()
     let held = try simulate(yaml: scenario(slowDisks(12_000), replicas: 3, failsafe: true))

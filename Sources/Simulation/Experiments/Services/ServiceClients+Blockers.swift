@@ -76,7 +76,8 @@ extension ServiceClients {
       let regions =
         [context.loads[call.load].plan.region] + places.map { network.places[$0].region }
       let fault = context.engine.linkFault(among: regions)
-      return failure.cause == .timeout || fault == .packetLoss ? fault : nil
+      return failure.cause == .timeout || fault == .packetLoss && !isCutOff(call, context)
+        ? fault : nil
     case .noEndpoint, .undetected, .staleDNS, .noBalancer:
       let site = context.endpoints.sites[call.site]
       guard !site.runningNodes.isEmpty else { return nil }
@@ -90,6 +91,14 @@ extension ServiceClients {
         ?? context.endpoints.blocker(ofEmpty: failure.service, in: site.cluster)
     default: return nil
     }
+  }
+
+  /// Returns whether `call` would be lost even if no link lost packets.
+  private func isCutOff(_ call: CallAttempt, _ context: ClientContext) -> Bool {
+    if context.engine.isCut(network.paths(of: call.load, to: call.entryPlace)) { return true }
+    guard !context.looksUpEndpoints else { return false }
+    return context.endpoints.sites[call.site].runningNodes.isEmpty
+      || !network.connects(call.entryPlace, call.server.place, context.engine)
   }
 
   /// Returns why a service with volumes has no running pod that callers in `cluster` could use; nil
