@@ -151,7 +151,9 @@ struct FederationTransport: Sendable {
     agents[cluster].step(
       input, store: engine.members[localMembers[cluster]].store, catalogue: engine.keys.catalogue,
       now: engine.now, into: &effects)
-    if let count = agents[cluster].backlog { largestBacklog = max(largestBacklog ?? 0, count) }
+    // Reading the backlog copies the agent, and only a hub has one.
+    guard cluster == hub, let count = agents[cluster].backlog else { return }
+    largestBacklog = max(largestBacklog ?? 0, count)
   }
 
   /// Connects the agent to the first running member of `cluster`, preferably in its own region.
