@@ -6,7 +6,8 @@ public enum LatencyPart: Int, CaseIterable, Sendable {
   case clientWait
   /// Client to the member that serves it.
   case clientLink
-  /// Waiting for, and being handled by, the serving member's processor.
+  /// Waiting for, and being handled by, the serving member's processor; also the waits of the Raft
+  /// loops for their processors.
   case serving
   /// Waiting at a member that knows no leader.
   case noLeader

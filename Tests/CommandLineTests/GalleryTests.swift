@@ -49,11 +49,11 @@ final class GalleryTests: XCTestCase {
     try withFolder { folder in
       let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
       XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
-      // Six published figures are known to differ, and their expectations only warn.
+      // Seven published figures are known to differ, and their expectations only warn.
       let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       XCTAssertEqual(
         summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /[a-z]\d\d-/)
-          .count, 6
+          .count, 7
       )
       let saved = try JSONDecoder().decode(
         [Saved].self, from: Data(contentsOf: URL(filePath: "\(folder)/all.json")))

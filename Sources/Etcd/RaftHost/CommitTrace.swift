@@ -18,6 +18,9 @@ public struct CommitTrace: Equatable, Sendable {
   public var decider: MemberID = .none
   /// Digest of the entry as first applied; 0 before that.
   public var digest: UInt64 = 0
+  /// The times for which the entry's Ready waited for the processor, at the leader and the decider.
+  public var leaderWait: SimDuration = .zero
+  public var deciderWait: SimDuration = .zero
 
   public init() {}
 }
@@ -53,6 +56,17 @@ public struct CommitTraceBook: Sendable {
     }
   }
 
+  /// Records that the Ready with `entries` has waited for the processor of `leader` until `now`.
+  mutating func recordProcessorWait(
+    _ wait: SimDuration, of entries: [Entry], by leader: MemberID, at now: SimTime
+  ) {
+    for entry in entries {
+      let i = slot(entry.index)
+      guard ring[i].index == entry.index, ring[i].leader == leader else { continue }
+      ring[i].leaderWait = min(wait, now - ring[i].proposed)
+    }
+  }
+
   /// Notes that `leader` committed the entries of `range`, decided by `decider`.
   mutating func committed(
     _ range: ClosedRange<UInt64>, by leader: MemberID, decider: MemberID, way: AppendTrace,
@@ -69,6 +83,7 @@ public struct CommitTraceBook: Sendable {
       ring[i].sent = way.sent
       ring[i].received = way.received
       ring[i].acknowledged = way.acknowledged
+      ring[i].deciderWait = way.processorWait
       ring[i].committed = now
       ring[i].decider = decider
     }
@@ -104,5 +119,7 @@ public struct CommitTraceBook: Sendable {
   public var sent = SimTime.zero
   public var received = SimTime.zero
   public var acknowledged = SimTime.zero
+  /// The time after `received` for which the follower's Ready waited for the processor.
+  public var processorWait: SimDuration = .zero
   @inlinable public init() {}
 }

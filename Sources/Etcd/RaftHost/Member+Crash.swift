@@ -10,6 +10,7 @@ extension Member {
     incarnation += 1
     phase = .idle
     ready.removeAll()
+    scheduler = ReadyScheduler()
     appends.removeAll()
     reads = ReadRounds()
     leaderless.removeAll()

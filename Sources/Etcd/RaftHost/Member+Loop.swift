@@ -14,7 +14,14 @@ extension Member {
     runLoop(at: now, books: &books, output: &output)
   }
 
-  /// Takes Readies until there is none, or one waits for the disk.
+  /// Continues the loop at the time that `MemberOutput.resumeAt` asked for.
+  public mutating func resumeLoop(
+    at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
+  ) {
+    runLoop(at: now, books: &books, output: &output)
+  }
+
+  /// Takes Readies until there is none, or one waits for the disk or the processor.
   mutating func runLoop(
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
@@ -30,7 +37,8 @@ extension Member {
         (output.sync, output.isSyncSkipped) = (wait, true)
         break
       }
-      guard node.takeReady(into: &ready) else { break }
+      guard scheduler.admitsReady(at: now, output: &output), node.takeReady(into: &ready)
+      else { break }
       if keepsNotes { noteReady() }
       startReady(at: now, books: &books, output: &output)
     }
@@ -53,6 +61,9 @@ extension Member {
       return startAsyncReady(at: now, books: &books, output: &output)
     }
     ledAtReady = node.isLeader
+    if scheduler.lastWait > .zero, ledAtReady {
+      books.commits.recordProcessorWait(scheduler.lastWait, of: ready.entries, by: id, at: now)
+    }
     if ledAtReady { send(at: now, books: &books, output: &output) }
     phase = .persisting
     persistingSince = now
@@ -171,6 +182,7 @@ extension Member {
     switch message.type {
     case .appendResponse where !message.reject:
       way = appends.take(upTo: message.index, at: now)
+      way.processorWait = min(scheduler.lastWait, persistingSince - way.received)
     case .readIndexResponse:
       if let context = message.entries.first?.data {
         books.reads.confirmed(context, by: lastHeartbeatAnswer.from, at: lastHeartbeatAnswer.at)

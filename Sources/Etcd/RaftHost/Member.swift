@@ -6,7 +6,7 @@ import FedsimSimKernel
 ///
 /// The loop is etcd's (server/etcdserver/raft.go): take a Ready; apply what is committed; as leader
 /// send at once, in parallel with the own fsync; as follower send after the fsync; then advance and
-/// look again. While an fsync is under way messages are stepped, but the next Ready waits.
+/// look again. Messages are stepped while the next Ready waits for an fsync or for the processor.
 ///
 /// A member is driven from outside: every input method appends what must be done to an output.
 public struct Member: Sendable {
@@ -29,6 +29,7 @@ public struct Member: Sendable {
   /// Lives so far; completions of an earlier life are void.
   public internal(set) var incarnation: UInt32 = 0
   public var disk: Disk
+  public var scheduler: ReadyScheduler = ReadyScheduler()
 
   var ready = Ready()
   var phase = Phase.idle

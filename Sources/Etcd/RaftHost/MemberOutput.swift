@@ -61,6 +61,8 @@ public struct MemberOutput: Sendable {
   public var sync: SimDuration?
   /// Whether `sync` is only the rest of an fsync of skipped writes.
   public var isSyncSkipped: Bool = false
+  /// The loop waits for the processor; `resumeLoop` must be called at this time.
+  public var resumeAt: SimTime?
   /// The backend began a commit, which takes this long.
   public var commit: SimDuration?
   /// Applying was begun; `applyCompleted` must be called after this long.
@@ -110,6 +112,7 @@ public struct MemberOutput: Sendable {
     hasWatchNews = false
     (sync, isSyncSkipped) = (nil, false)
     apply = nil
+    resumeAt = nil
     commit = nil
     readRetry = nil
   }

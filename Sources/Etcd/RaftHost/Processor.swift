@@ -33,9 +33,6 @@ public struct Processor: Sendable {
   /// Returns how long work that arrives at `now` has to wait.
   public func backlog(at now: SimTime) -> SimDuration { max(.zero, freeAt - now) }
 
-  /// Adds work that nobody waits for, behind the work before it.
-  public mutating func occupy(_ cost: SimDuration) {
-    freeAt = freeAt + cost
-    work += cost
-  }
+  /// Records that a thread is running at `now`, so that its work needs no `wakeUp`.
+  public mutating func markAwake(at now: SimTime) { freeAt = max(freeAt, now) }
 }

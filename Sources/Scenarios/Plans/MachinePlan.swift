@@ -8,7 +8,7 @@ import FedsimSimKernel
 public struct MachinePlan: Equatable, Sendable {
   /// Processor time of one client request.
   public var request: SimDuration = .zero
-  /// Processor time of one peer message, its sending and the bookkeeping around it included.
+  /// Processor time to send or to receive one peer message that has a flush of its own.
   public var message: SimDuration = .zero
   /// Median time of a hop between client and member in gRPC and the network stack.
   public var clientHop: SimDuration = .zero
@@ -16,7 +16,7 @@ public struct MachinePlan: Equatable, Sendable {
   public var peerHop: SimDuration = .zero
   /// Multipliers of both hops, parts per million, 1,000,000 at the median.
   public var hopSpread: DistributionPlan = MachinePlan.steady
-  /// Time to write a batch to the WAL file, before its fsync.
+  /// Processor time to write a batch to the WAL file, before its fsync.
   public var walWrite: SimDuration = .zero
   /// The time that a processor needs to wake when it was idle for `idleAfter` or longer: a core
   /// sleeps, a virtual one is halted and must be scheduled again.
@@ -52,9 +52,9 @@ public struct MachinePlan: Equatable, Sendable {
 
   /// Fitted with `fedsim calibrate` to a real etcd 3.5.1 whose members shared two virtual cores.
   public static let small = MachinePlan(
-    request: .microseconds(65), message: .microseconds(58), clientHop: .microseconds(90),
-    peerHop: .microseconds(115), hopSpread: skewed, walWrite: .microseconds(100),
-    wakeUp: .microseconds(310), idleAfter: .microseconds(2_100), backendCommit: .milliseconds(1))
+    request: .microseconds(65), message: .microseconds(76), clientHop: .microseconds(90),
+    peerHop: .microseconds(104), hopSpread: skewed, walWrite: .microseconds(100),
+    wakeUp: .microseconds(275), idleAfter: .microseconds(1_700), backendCommit: .milliseconds(1))
 
   /// After published benchmarks on 8 virtual cores (etcd-io/etcd#7156; etcd.io, performance;
   /// gardener/etcd-druid etcd-network-latency; etcd-io/etcd#12232).
@@ -62,6 +62,10 @@ public struct MachinePlan: Equatable, Sendable {
     request: .microseconds(18), message: .microseconds(2), clientHop: .microseconds(50),
     peerHop: .microseconds(120), hopSpread: skewed, walWrite: .microseconds(30),
     backendCommit: .milliseconds(2))
+
+  /// The share of `message` that each further message of a flush costs: it is encoded, decoded and
+  /// stepped, but needs no system call. It was fitted together with `small`.
+  public static let bufferedMessagePercent: Int64 = 25
 
   /// Most hops near the median, few much longer.
   public static let skewed = DistributionPlan(

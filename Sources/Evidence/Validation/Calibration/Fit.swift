@@ -104,7 +104,7 @@ public struct MachineFit: Sendable {
         default: add(off / (row.isFar ? max(0.01 * real, 0.5) : max(0.25 * real, 0.5)))
         }
       }
-      for row in report.throughput where row.isOutside != nil { add(row.error / Floors.rate) }
+      for row in report.throughput where row.isOutside != nil { add(row.error / row.tolerance) }
     }
     return count > 0 ? sum / count : 0
   }

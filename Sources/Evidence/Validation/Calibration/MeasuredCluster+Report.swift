@@ -61,7 +61,7 @@ extension MeasuredCluster {
     guard let result = results[phase(of: row)] else { return nil }
     let simulated = Quantile.three(of: result.samples[position[row.member]])
     let ratio = result.rate / max(row.operationsPerSecond, 1e-9)
-    let isOff = abs(ratio - 1) > Floors.rate
+    let isOff = abs(ratio - 1) > row.tolerance
     let known = row.knownDeviation.flatMap {
       isOff && abs(ratio - 1 - $0.error) <= Floors.drift * (1 + $0.error) ? $0.reason : nil
     }
@@ -70,7 +70,8 @@ extension MeasuredCluster {
       measuredRate: row.operationsPerSecond, simulatedRate: result.rate,
       measuredP50: row.quantiles.p50, simulatedP50: simulated?.p50 ?? 0,
       processorBusy: row.processorBusy,
-      isOutside: row.isJudged ? isOff && known == nil : nil, knownDeviation: known)
+      isOutside: row.isJudged ? isOff && known == nil : nil, knownDeviation: known,
+      tolerance: row.tolerance)
   }
 
   private func failover(_ results: [PhaseResult]) -> CalibrationReport.Failover? {
@@ -162,10 +163,15 @@ enum Quantile {
 }
 
 extension ClusterMeasurement.Throughput {
-  /// Whether a floor applies: the clients were many, the machine was not the limit, and distance
-  /// decided the latency.
+  /// Whether a floor applies: the clients were many, and distance or the processors limited them.
   var isJudged: Bool {
-    clients >= Floors.clients && (processorBusy ?? 0) < Floors.busy
-      && quantiles.p50 >= Floors.far
+    clients >= Floors.clients && (isLimitedByDistance || processorBusy ?? 0 > Floors.saturated)
+  }
+
+  /// The largest accepted relative error of the rate.
+  var tolerance: Double { isLimitedByDistance ? Floors.rate : Floors.saturatedRate }
+
+  private var isLimitedByDistance: Bool {
+    processorBusy ?? 0 < Floors.busy && quantiles.p50 >= Floors.far
   }
 }

@@ -40,6 +40,8 @@ public struct CalibrationReport: Hashable, Sendable {
     public var isOutside: Bool?
     /// The reason, if the row would be outside its tolerance but deviates as the measurement says.
     public var knownDeviation: String? = nil
+    /// The largest accepted `error` of a row that is judged.
+    var tolerance: Double = Floors.rate
     public var error: Double { simulatedRate / max(measuredRate, 1e-9) - 1 }
   }
   public struct Failover: Hashable, Sendable {
@@ -94,6 +96,10 @@ public enum Floors {
   public static let clients = 16
   public static let busy = 0.85
   static let rate = 0.1
+  /// The CPU usage above which other rows count as saturated, and their tolerance. Repeated
+  /// measurements of what the machine limits differed by up to a quarter.
+  static let saturated: Double = 0.8
+  static let saturatedRate: Double = 0.25
   /// How far the error of a known deviation may move from the recorded one.
   static let drift: Double = 0.05
   static let storm = 1.3

@@ -202,7 +202,9 @@ extension ScenarioSchema {
       processingTimeKey(
         "request", \.request, "The CPU time that a member spends on each client request."),
       processingTimeKey(
-        "message", \.message, "The CPU time that a member spends on each message from a peer."),
+        "message", \.message,
+        "The CPU time that a member spends on sending or receiving a peer message. Each further "
+          + "message in the same flush costs \(MachinePlan.bufferedMessagePercent)% of it."),
       processingTimeKey(
         "clientHop", \.clientHop,
         "The median delay that gRPC and the network stack add to each message between a client and "
@@ -217,7 +219,7 @@ extension ScenarioSchema {
           + "multiple of the median] points."),
       processingTimeKey(
         "walWrite", \.walWrite,
-        "The time to write a batch of entries to the WAL, excluding the fsync."),
+        "The CPU time to write a batch of entries to the WAL, excluding the fsync."),
       processingTimeKey(
         "wakeUp", \.wakeUp, "The time that a CPU needs to wake up after being idle for `idleAfter`."
       ),

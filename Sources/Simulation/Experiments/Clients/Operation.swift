@@ -90,6 +90,10 @@ struct RequestTimes: Sendable {
   var read: ReadTrace = ReadTrace()
   /// Whether the member was applying a change of many keys after the leader had replied.
   var waitedForManyKeys: Bool = false
+  /// The times for which the serving member's Raft loop waited for the processor before it
+  /// forwarded the request, and before it passed on the result.
+  var forwardingWait: SimDuration = .zero
+  var resultWait: SimDuration = .zero
 }
 
 /// The operations in flight.

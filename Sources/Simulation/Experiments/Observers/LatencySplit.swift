@@ -47,17 +47,17 @@ struct LatencySplit {
     let afterReply: LatencyPart = times.leaderReplied > .zero ? .memberDisk : .commitNotice
     if isRead {
       split.advance(to: times.read.roundStarted, .readBatch)
-      split.advance(to: times.forwardedToLeader, .memberDisk)
+      split.advance(to: times.forwardedToLeader, .memberDisk, queued: times.forwardingWait)
       split.advance(to: times.read.atLeader, .forwarding)
       split.advance(to: times.read.confirmed, .replication)
       split.advance(to: times.leaderReplied, .commitNotice)
-      split.advance(to: times.read.indexKnown, afterReply)
+      split.advance(to: times.read.indexKnown, afterReply, queued: times.resultWait)
     } else if times.commit.index != 0 {
       split.addReplication(times, times.commit)
-      if times.commit.leader != server {
-        split.advance(to: times.leaderReplied, .commitNotice)
-        split.advance(to: times.responded, times.waitedForManyKeys ? .apply : afterReply)
-      }
+      let isForwarded = times.commit.leader != server
+      if isForwarded { split.advance(to: times.leaderReplied, .commitNotice) }
+      let last: LatencyPart = isForwarded && !times.waitedForManyKeys ? afterReply : .apply
+      split.advance(to: times.responded, last, queued: times.resultWait)
     }
     split.advance(to: times.responded, .apply)
     split.advance(to: end, .reply)
@@ -81,13 +81,21 @@ struct LatencySplit {
   /// Adds the stages of a write from its proposal until the leader has committed it.
   private mutating func addReplication(_ times: RequestTimes, _ commit: CommitTrace) {
     advance(to: times.proposed, .noLeader)
-    advance(to: times.forwardedToLeader, .memberDisk)
+    advance(to: times.forwardedToLeader, .memberDisk, queued: times.forwardingWait)
     advance(to: commit.proposed, .forwarding)
-    if commit.decider == commit.leader { return advance(to: commit.committed, .leaderQueueAndDisk) }
-    advance(to: commit.sent, .leaderQueueAndDisk)
+    let isLeaderLast = commit.decider == commit.leader
+    let left = isLeaderLast ? commit.committed : commit.sent
+    advance(to: left, .leaderQueueAndDisk, queued: commit.leaderWait)
+    if isLeaderLast { return }
     advance(to: commit.received, .replication)
-    advance(to: commit.acknowledged, .followerDisk)
+    advance(to: commit.acknowledged, .followerDisk, queued: commit.deciderWait)
     advance(to: commit.committed, .replication)
+  }
+
+  /// Attributes a stage to `part`, apart from the time for which it was `queued` for a processor.
+  private mutating func advance(to time: SimTime, _ part: LatencyPart, queued: SimDuration) {
+    if queued > .zero { advance(to: min(time, position + queued), .serving) }
+    advance(to: time, part)
   }
 
   /// Attributes the time from the previous stage until `time` to `part`.

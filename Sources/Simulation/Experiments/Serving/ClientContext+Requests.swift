@@ -215,6 +215,7 @@ extension ClientContext {
           operations.member(serving: id) == member
         else { continue }
         operations[id].times.forwardedToLeader = now
+        operations[id].times.forwardingWait = engine.members[member].scheduler.lastWait
       }
     }
   }

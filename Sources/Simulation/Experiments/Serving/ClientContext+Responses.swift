@@ -18,6 +18,7 @@ extension ClientContext {
     let now = now
     if let trace = engine.groups[engine.cluster(of: member)].traces.commits.trace(of: write.index) {
       operations[id].times.commit = trace
+      operations[id].times.resultWait = engine.members[member].scheduler.lastWait
       if trace.leader != engine.members[member].id {
         operations[id].times.leaderReplied = engine.commitNoticeTime(of: write.index, at: member)
       }
@@ -52,10 +53,12 @@ extension ClientContext {
     // A ReadIndex round that began before the current attempt belongs to an earlier one.
     guard trace.roundStarted >= operations[id].times.processed else { return }
     operations[id].times.read = trace
+    operations[id].times.resultWait = engine.members[member].scheduler.lastWait
     let forwarded = engine.runtimes[member].forwarding.readForwarded
     let confirmed = engine.runtimes[member].forwarding.readConfirmed
     if trace.roundStarted...max(trace.roundStarted, trace.atLeader) ~= forwarded {
       operations[id].times.forwardedToLeader = forwarded
+      operations[id].times.forwardingWait = engine.runtimes[member].forwarding.readWait
     }
     if trace.confirmed...max(trace.confirmed, trace.indexKnown) ~= confirmed {
       operations[id].times.leaderReplied = confirmed

@@ -71,11 +71,15 @@ extension Engine {
   /// Queues work of length `cost` on the processor of `member`, and returns when it will be done.
   public mutating func process(_ cost: SimDuration, at member: MemberIndex) -> SimTime {
     let (now, cluster) = (now, cluster(of: member))
-    guard var pool = groups[cluster].sharedProcessors.take() else {
-      return runtimes[member].processor.admit(at: now, cost: cost)
+    let done: SimTime
+    if var pool = groups[cluster].sharedProcessors.take() {
+      done = runtimes[member].processor.admit(at: now) { pool.admit(at: $0, cost: cost) }
+      groups[cluster].sharedProcessors = pool
+    } else {
+      done = runtimes[member].processor.admit(at: now, cost: cost)
     }
-    defer { groups[cluster].sharedProcessors = pool }
-    return runtimes[member].processor.admit(at: now) { pool.admit(at: $0, cost: cost) }
+    members[member].scheduler.busyUntil = done
+    return done
   }
 
   /// Returns when `member` learned from its leader that `index` is committed, or zero if it has

@@ -54,7 +54,8 @@ extension Engine {
   /// Returns the highest rate per second at which writes of `value` may be skipped in `cluster`.
   ///
   /// Skipped writes do not occupy processors, links or a disk's bandwidth, so they may need at most
-  /// a tenth of each. They do delay fsyncs, which is accurate up to one write for each fsync.
+  /// a tenth of each, not counting the processor time for sending. They do delay fsyncs, which is
+  /// accurate up to one write for each fsync.
   public func skippableRate(of value: Value, in cluster: ClusterID) -> Int {
     let (group, machine) = (groups[cluster], groups[cluster].plan.machine)
     // A processor that sleeps between requests, or is shared, notices any change of its load.

@@ -87,6 +87,7 @@ extension Engine {
     case .syncCompleted: step(member) { $0.syncCompleted(at: $1, books: &$2, output: &$3) }
     case .applyCompleted: step(member) { $0.applyCompleted(at: $1, books: &$2, output: &$3) }
     case .readRetry: step(member) { $0.retryRead(at: $1, books: &$2, output: &$3) }
+    case .resumeLoop: stepRoutinely(member) { $0.resumeLoop(at: $1, books: &$2, output: &$3) }
     case .appendRefused(let position):
       let peer = MemberID(position: Int(position))
       step(member) { $0.reportUnreachable(peer, at: $1, books: &$2, output: &$3) }

@@ -13,6 +13,7 @@ extension Engine {
       if !output.isSyncSkipped { emit(.walSync(member, duration)) }
       schedule(timer: .syncCompleted, for: member, at: now + duration, .disk)
     }
+    if let time = output.resumeAt { schedule(timer: .resumeLoop, for: member, at: time, .control) }
     if let duration = output.commit { emit(.backendCommit(member, duration)) }
     if let duration = output.apply {
       schedule(timer: .applyCompleted, for: member, at: now + duration, .disk)

@@ -5,23 +5,37 @@ import FedsimSimKernel
 
 // The peer transport, modeled on etcd's rafthttp.
 extension Engine {
-  /// Sends the Raft messages in `output` to the peers of `steppedMember`, and removes them.
+  /// Sends the Raft messages in `output` to the peers of `steppedMember`, and removes them. The
+  /// member's processor is charged for them, and for the write to the WAL.
   public mutating func sendRaftMessages() {
     guard let member = steppedMember else { preconditionFailure("no member has output") }
-    if output.messages.isEmpty { return }
-    var messages: [MemberOutput.Outgoing] = []
-    swap(&messages, &output.messages)
-    for i in messages.indices { send(&messages[i], from: member) }
-    messages.empty()
-    swap(&messages, &output.messages)
+    var work = SimDuration.zero
+    if output.sync != nil, !output.isSyncSkipped {
+      work = groups[cluster(of: member)].plan.machine.walWrite
+    }
+    if !output.messages.isEmpty {
+      var messages: [MemberOutput.Outgoing] = []
+      swap(&messages, &output.messages)
+      for i in messages.indices { send(&messages[i], from: member, addingWorkTo: &work) }
+      messages.empty()
+      swap(&messages, &output.messages)
+    }
+    guard work > .zero else { return }
+    runtimes[member].processor.markAwake(at: now)
+    let done = process(work, at: member)
+    members[member].scheduler.readyDoneAt = done
   }
 
   /// Sends `outgoing`, whose value is arbitrary afterwards.
-  private mutating func send(_ outgoing: inout MemberOutput.Outgoing, from member: MemberIndex) {
+  private mutating func send(
+    _ outgoing: inout MemberOutput.Outgoing, from member: MemberIndex,
+    addingWorkTo total: inout SimDuration
+  ) {
     let (type, position) = (outgoing.message.type, outgoing.message.to.position)
     if type == .readIndex {
       let context = outgoing.message.entries.first?.data ?? []
-      runtimes[member].forwarding.recordForwardedRead(context: context, at: now)
+      runtimes[member].forwarding.recordForwardedRead(
+        context: context, after: members[member].scheduler.lastWait, at: now)
     }
     precondition(runtimes[member].toPeer.indices.contains(position), "a message has no target")
     let cluster = cluster(of: member)
@@ -30,12 +44,19 @@ extension Engine {
     if outgoing.state != nil {
       return sendSnapshot(&outgoing, bytes: bytes, from: member, to: target)
     }
+    let isBuffered = runtimes[member].toPeerHops[position].joinFlush(
+      isAppend: type == .append, at: now)
+    var work = groups[cluster].plan.machine.message
+    if isBuffered { work = work * MachinePlan.bufferedMessagePercent / 100 }
+    total += work
     guard
       let delivery = type == .append
         ? sendAppend(bytes: bytes, from: member, toPosition: position)
-        : send(bytes: bytes, from: member, to: target)
+        : send(bytes: bytes, on: runtimes[member].toPeer[position], as: .raft)
+          .map({ runtimes[member].toPeerHops[position].delivery(ofRaftMessage: $0) })
     else { return trace(target, .lost(outgoing.message)) }
     let slot = packets.insert(&outgoing, from: member, sent: now)
+    packets[slot].header.work = work
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
   }
 
@@ -70,16 +91,14 @@ extension Engine {
       return refuseAppend(dropPacket(slot, at: member), at: member)
     }
     if deferIfPaused(member, memberEvent: .packetArrived(slot: slot)) { return }
-    let cluster = cluster(of: member)
-    let work = groups[cluster].plan.machine.message
+    let (cluster, work) = (cluster(of: member), header.work)
     guard work > .zero || groups[cluster].plan.machine.wakeUp > .zero else {
       return deliverPacket(slot, to: member)
     }
     schedule(.packetProcessed(slot: slot), for: member, at: process(work, at: member), .message)
     guard header.forwardedRequests > 0 else { return }
     // The leader also bears the cost of the client requests that a follower forwards.
-    let requests = groups[cluster].plan.machine.request * header.forwardedRequests
-    runtimes[member].processor.occupy(requests)
+    _ = process(groups[cluster].plan.machine.request * header.forwardedRequests, at: member)
   }
 
   /// Passes the packet in `slot` to the Raft node of `member`.
@@ -143,6 +162,7 @@ extension Engine {
     }
     let written = members[target].disk.write(bytes, at: now)
     let slot = packets.insert(&snapshot, from: member, sent: now)
+    packets[slot].header.work = groups[cluster(of: member)].plan.machine.message
     packets[slot].incarnations = (members[member].incarnation, members[target].incarnation)
     schedule(.packetArrived(slot: slot), for: target, at: max(arrival, written), .message)
   }

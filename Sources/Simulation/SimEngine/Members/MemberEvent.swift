@@ -22,6 +22,7 @@ enum QueuedEvent: Sendable {
       case .stopAfterRemoval: 22
       case .peerCheck: 34
       case .appendRefused: 37
+      case .resumeLoop: 40
       }
     }
   }
@@ -51,7 +52,7 @@ enum MemberEvent: Sendable {
 
 /// Something that a member's process waits for.
 enum MemberTimer: Sendable {
-  case tick, syncCompleted, applyCompleted, readRetry
+  case tick, syncCompleted, applyCompleted, readRetry, resumeLoop
   /// The transport knows whether the snapshot for the peer at `position` was delivered.
   case snapshotReported(position: Int16, succeeded: Bool)
   /// The host of the peer at `position` refused an append because no process is listening.

@@ -6,6 +6,8 @@ import FedsimSimKernel
 public struct ForwardingTimes: Sendable {
   /// The time at which the latest ReadIndex request was first sent to the leader.
   public private(set) var readForwarded: SimTime = .zero
+  /// The time for which the Ready with that request waited for the processor.
+  public private(set) var readWait: SimDuration = .zero
   /// The time at which the latest ReadIndex response arrived.
   public private(set) var readConfirmed: SimTime = .zero
   private var readContext: [UInt8] = []
@@ -15,8 +17,8 @@ public struct ForwardingTimes: Sendable {
   private var highestCommit: LogIndex?
 
   /// Records a ReadIndex request, unless it repeats the previous one.
-  mutating func recordForwardedRead(context: [UInt8], at now: SimTime) {
-    if context != readContext { (readContext, readForwarded) = (context, now) }
+  mutating func recordForwardedRead(context: [UInt8], after wait: SimDuration, at now: SimTime) {
+    if context != readContext { (readContext, readForwarded, readWait) = (context, now, wait) }
   }
 
   mutating func recordReceived(_ type: MessageType, commit: LogIndex, at now: SimTime) {

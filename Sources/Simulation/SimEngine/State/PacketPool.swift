@@ -11,6 +11,8 @@ struct Packet: Sendable {
     /// The number of client requests that a follower forwards with the message.
     var forwardedRequests: Int64 = 0
     var isSnapshot: Bool = false
+    /// The processor time that the receiver needs for the message.
+    var work: SimDuration = .zero
   }
 
   var header: Header = Header()
