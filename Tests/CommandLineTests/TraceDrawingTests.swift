@@ -77,11 +77,29 @@ final class TraceDrawingTests: XCTestCase {
     XCTAssertEqual(Double(stated.1) ?? 0, Double(trace.end - 3_000_000_000) / 1e9, accuracy: 0.06)
   }
 
+  func testARaftLoopThatIsShortOfCPUWaitsForItsProcessor() throws {
+    for members in [1, 3] {
+      let busy = """
+        duration: 400ms
+        warmup: 200ms
+        regions: [{ name: a, zones: 1 }]
+        groups:
+          - { name: etcd, members: { a: \(members) }, leader: a, disk: 50us,
+              processing: { request: 500us } }
+        load: [{ from: a, members: leader, clients: 16, operation: put }]
+        """
+      let trace = try XCTUnwrap(PrintedTrace.of(busy))
+      XCTAssertTrue(trace.conclusion.contains("for the processor of a-a"), trace.conclusion)
+      XCTAssertTrue(trace.awaited.contains { $0.kind == "processorWait" }, trace.conclusion)
+      XCTAssertFalse(trace.conclusion.contains(/flow control|applies/), trace.conclusion)
+    }
+  }
+
   func testAnElectionRunsFromTheFaultUntilTheWinnerServes() throws {
     let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss), ["--follow", "election"]))
     XCTAssertEqual(trace.steps.first?.text, "home is lost")
     XCTAssertEqual(
-      trace.awaited.map(\.kind).filter { $0 != "diskWait" && $0 != "wait" },
+      trace.awaited.map(\.kind).filter { !["diskWait", "processorWait", "wait"].contains($0) },
       ["timeout", "preVote", "grant", "vote", "grant", "elected", "append", "ack", "serve"])
     XCTAssertEqual(
       trace.leaderless, trace.awaited.first { $0.kind == "elected" }.map { $0.end - trace.start })

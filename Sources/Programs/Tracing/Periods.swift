@@ -12,6 +12,11 @@ struct Periods {
     since = isOn ? since ?? time : nil
   }
 
+  /// Adds a period that has ended, unless it repeats the previous one.
+  mutating func add(_ period: Range<Int64>) {
+    if !period.isEmpty, period != closed.last { closed.append(period) }
+  }
+
   mutating func forget(before time: Int64) { closed.removeAll { $0.upperBound < time } }
 
   /// Returns for how long the condition holds within `period`.

@@ -13,7 +13,7 @@ final class TracedStep {
   var step: Diagram.Step
   var cause: TracedStep?
   /// What the step's lane does between the end of `cause` and the start of this step, unless it
-  /// waits for its disk or for a leader.
+  /// waits for its disk, its processor or a leader.
   var wait: String = "waits"
   /// The median delay of the link that a message took, in nanoseconds; nil for other steps.
   var linkDelay: Int64?
@@ -44,6 +44,7 @@ final class StepLog {
   private(set) var readContexts: [MemberIndex: Set<MessageContext>] = [:]
   private var outages: [MemberIndex: Periods] = [:]
   private var fsyncs: [MemberIndex: Periods] = [:]
+  private var processorWaits: [MemberIndex: Periods] = [:]
   private var leaderless: [MemberIndex: Periods] = [:]
 
   init(_ run: TracedRun, of cluster: ClusterID, from start: SimTime, _ all: DisruptionLog) {
@@ -122,7 +123,11 @@ final class StepLog {
       if note.state.role != .leader { readContexts[member] = [] }
       readContexts[member, default: []].insert(note.readContext ?? .none)
       leaderless[member, default: Periods()].set(note.state.lead == .none, at: time)
-      if case .takeReady = note.step { fsyncs[member]?.set(true, at: time) }
+      if case .takeReady = note.step {
+        let wait = run.engine.members[member].scheduler.lastWait.nanoseconds
+        processorWaits[member, default: Periods()].add(now - wait..<now)
+        fsyncs[member]?.set(true, at: time)
+      }
       if case .finishReady = note.step { fsyncs[member]?.set(false, at: time) }
     case .timeline: recordOutages()
     default: break
@@ -164,12 +169,15 @@ final class StepLog {
     return chain
   }
 
-  /// Returns the kind and label of a wait of which a member spent the most without a leader or with
-  /// an fsync; nil for another wait.
+  /// Returns the kind and label of a wait of which a member spent the most without a leader, or
+  /// with fsyncs and the wait for its processor; nil for another wait.
   private func reason(forWait period: Range<Int64>, at lane: Int) -> (String, String)? {
     let (member, length) = (MemberIndex(lane), period.upperBound - period.lowerBound)
-    if timeInFsync(member, in: period) * 2 >= length {
-      return ("diskWait", "waits for its disk")
+    let disk = timeInFsync(member, in: period)
+    let queued = processorWaits[member]?.overlap(with: period) ?? 0
+    if (disk + queued) * 2 >= length {
+      return queued > disk
+        ? ("processorWait", "waits for its processor") : ("diskWait", "waits for its disk")
     }
     let isLeaderless = (leaderless[member]?.overlap(with: period) ?? 0) * 2 >= length
     return isLeaderless ? ("leaderWait", "waits for a leader") : nil
@@ -233,6 +241,7 @@ final class StepLog {
   func forgetWaits(before time: Int64) {
     for member in members {
       fsyncs[member]?.forget(before: time)
+      processorWaits[member]?.forget(before: time)
       leaderless[member]?.forget(before: time)
       readContexts[member] = []
     }

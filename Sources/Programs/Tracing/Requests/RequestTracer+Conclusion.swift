@@ -151,7 +151,7 @@ extension RequestTracer {
     case "fsync", "diskWait": return "fsyncs"
     case "previousRead": return Self.previousRound
     case "leaderWait": return "a leader to be elected"
-    case "processor": return "the processor of \(names[0])"
+    case "processor", "processorWait": return "the processor of \(names[0])"
     default: return "the time in which \(names.first ?? "the client") \(step.step.label)"
     }
   }
