@@ -80,8 +80,8 @@ struct CalibrateCommand: Subcommand {
           .init("watch events", "p50 within 2% or 0.6 ms."),
           .init(
             "throughput",
-            "With at least 16 clients: within 10% at a latency of at least 10 ms and a measured CPU "
-              + "usage below 85%, and otherwise within 25% at a usage above 80%."
+            "With at least 16 clients: within 10% at a latency of at least 10 ms and a measured "
+              + "CPU usage below 85%, and otherwise within 25% at a usage above 80%."
           ),
           .init(
             "failover time",
