@@ -95,14 +95,16 @@ final class ToolFormatTests: XCTestCase {
     let found = try python(
       "hdrh", .hlog,
       """
-      import sys
+      import math, sys
       from hdrh.histogram import HdrHistogram
       for line in sys.stdin:
         if not line.startswith("Tag=client.write.latency,"): continue
         samples = HdrHistogram.decode(line.strip().split(",")[-1])
         print(samples.get_total_count(), samples.get_max_value() / 1e6)
         for share in [\(printed.map { "\($0.2)" }.joined(separator: ", "))]:
-          print(samples.get_value_at_percentile(100 * share) / 1e6)
+          count = samples.get_total_count()
+          # The table rounds a rank up, whereas this function would round it to the nearest.
+          print(samples.get_value_at_percentile(100 * math.ceil(share * count) / count) / 1e6)
       """
     ).split(separator: "\n")
     XCTAssertEqual(found.first?.split(separator: " ").first, printed.last?.3)
@@ -111,8 +113,7 @@ final class ToolFormatTests: XCTestCase {
       guard let value = Double(value), let own = Double(row.1) else { return false }
       return abs(value - own) <= own / 500
     }
-    // At some percentiles, the two implementations round half a sample differently.
-    XCTAssertGreaterThan(near * 10, printed.count * 8, "\(found)")
+    XCTAssertEqual(near, printed.count, "\(found)")
   }
 
   func testATraceNamesItsTracksAndHasNoNegativeTime() throws {

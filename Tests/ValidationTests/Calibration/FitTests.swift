@@ -71,7 +71,7 @@ final class FitTests: XCTestCase {
   private func cost(_ measurement: ClusterMeasurement, _ machine: MachinePlan) throws -> Double {
     let model = MeasuredCluster(measurement, machine: machine)
     let phases = model.judgedSteadyPhases
-    let results = try phases.map { try model.run($0, seed: 1, operations: 3) }
+    let results = try phases.map { try model.run($0, seed: 1, operations: 30) }
     return MachineFit.cost(of: [model.report(phases, results)])
   }
 }
