@@ -134,14 +134,22 @@ extension HostedCluster {
   }
 
   /// Lets `perSecond` skipped renewals occupy the disks of `steady`, and none those of the others.
+  /// The leader comes first. Its followers get the renewals of each of its fsyncs in one flush.
   private mutating func setSkippedRate(
     _ perSecond: Int, at steady: [MemberIndex], _ context: inout ClientContext
   ) {
     let now = context.now
     skipping?.members = steady
+    let fsync = steady.first.map { context.engine.members[$0].disk.skipped.meanDuration } ?? .zero
+    // The mean batch has the writes that arrive during an fsync, or one write if none does, whose
+    // chance is exp(-writes). A series keeps libm out of the run.
+    let writes = Double(perSecond) * Double(fsync.nanoseconds) / 1e9
+    let batch = writes + 1 / (1 + writes * (1 + writes / 2 * (1 + writes / 3)))
+    let flushes = Int((Double(perSecond) / batch).rounded())
     for member in context.engine.groups[group].members {
+      let rate = member == steady.first ? perSecond : flushes
       context.engine.withMember(member) {
-        $0.disk.skipped.setRate(steady.contains(member) ? perSecond : 0, at: now)
+        $0.disk.skipped.setRate(steady.contains(member) ? rate : 0, at: now)
       }
     }
   }
