@@ -187,7 +187,7 @@ let package = Package(
       "Advice", on: "Scenarios", .unoptimized,
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
-        "Federation", "LayoutSearch", "Text",
+        "Federation", "LayoutSearch", "Text", "ScenarioFormat",
       ]),
     // The report model with its terminal, Markdown and HTML renderers; the reports of each command;
     // export formats.

@@ -179,11 +179,11 @@ extension FigureReader {
       }
       let isInFault =
         occurs(.rolloutsDisturbed) || isUnfinished && isDisturbed
-        || outcome.settings["steps.\(name).defect"] != nil
+        || outcome.settings[.defect, of: name] != nil
       let row: ScoreRow = isInFault ? .rolloutInFault : .rollout
       card[row] = ScoreFigure.worse(card[row], figure)
     }
-    if outcome.steps.contains(where: { outcome.settings["steps.\($0.text).defect"] != nil }) {
+    if outcome.steps.contains(where: { outcome.settings[.defect, of: $0.text] != nil }) {
       card[.badVersion] = total(.blastRadius, Labels.none.with(kind: "rollout"))
     }
   }

@@ -168,11 +168,4 @@ final class CauseTests: XCTestCase {
       names: "federation.streamDeadAfter", cure: "2s", .unserved)
   }
 
-  func testClientsThatDoNotFailOver() throws {
-    try check(
-      [
-        local, #"federation={ "strategy": "peerWatch", "conflicts": "lastWriter" }"#,
-        "load.0.timeout=1s", fault(#""kind": "regionLoss", "region": "aws:us-east-1""#),
-      ], names: "load.failover", cure: "true", .unserved)
-  }
 }

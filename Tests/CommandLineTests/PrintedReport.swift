@@ -16,6 +16,7 @@ struct PrintedReport: Decodable {
       let cause: String
       let setting: String?
       let amount: Int64
+      let overlap: Int64
     }
 
     let row: String

@@ -43,6 +43,76 @@ struct RandomDesign {
       }
   }
 
+  /// Draws an application: one with a database, an autoscaler or a peak, or a federated service.
+  init(application draws: inout Draws) {
+    seed = UInt64(draws.int(in: 1...1_000))
+    duration = 300
+    let region = "'\(Self.regions[0])'"
+    var kinds = ["kind: regionLoss, region: \(region)", "kind: partition, isolate: \(region)"]
+    if draws.oneIn(4) {
+      design = Self.mesh(&draws)
+      kinds.append("kind: endpoints, service: web, group: \(region), ready: 0")
+    } else {
+      design = Self.application(&draws)
+      let zone = "kind: zoneLoss, region: \(region), zone: \(draws.int(in: 0...2))"
+      let victim = design.contains("managed") ? "cart" : "db"
+      kinds += [
+        zone, zone, "kind: nodeLoss, service: web", "kind: nodeLoss, service: \(victim)",
+        "kind: slowDisk, target: \(region), extra: 2s",
+      ]
+    }
+    let length = draws.oneIn(3) ? "" : "for: \(draws.int(in: 60...220))s, "
+    faults = draws.oneIn(10) ? [] : ["{ at: 20s, \(length)\(draws.pick(kinds)) }"]
+  }
+
+  private static func mesh(_ draws: inout Draws) -> String {
+    let system = draws.pick([
+      "preset: clustermesh", "preset: linkerd", "preset: lighthouse, hub: '\(regions[2])'",
+      "strategy: peerWatch, staleEndpoints: withdraw",
+    ])
+    let isHeadless = draws.oneIn(2)
+    return """
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { \(system), \(isHeadless ? "nameTTL: 90s, " : "")services: [{ name: web,
+        headless: \(isHeadless), endpoints: { '\(regions[0])': 2, '\(regions[2])': 2 } }] }
+      load: [{ from: '\(regions[1])', operation: call, arrivals: { poisson: 10/s } }]
+      """
+  }
+
+  private static func application(_ draws: inout Draws) -> String {
+    let keys =
+      "podsPerNode: 0, events: false, toleration: \(draws.pick([60, 300]))s, "
+      + "etcd: { heartbeat: 500ms, electionTimeout: 2500ms }"
+      + draws.pick(["", "", ", maxPods: 5, autoscaler: true"])
+    let local = (0...1).map {
+      "{ name: c\($0), controlPlane: '\(regions[$0])', nodes: 3, \(keys) }"
+    }
+    let stretched =
+      "{ controlPlane: { \(regions.map { "'\($0)': 1" }.joined(separator: ", ")) }, "
+      + "nodes: 9, \(keys) }"
+    let provided = "{ controlPlane: 'managed:\(regions[0])', nodes: 3, podsPerNode: 0 }"
+    let clusters = draws.pick([local[0], provided, stretched, "[\(local[0]), \(local[1])]"])
+    let managed = "replication: managed, regions: \(Array(regions.prefix(2)))"
+    let database = draws.pick([
+      "replicas: 2", "replicas: 3, replication: quorum", "replicas: 3, replication: lock",
+      "replicas: 3, replication: primary, volumes: true", managed, managed + ", promoteAfter: 150s",
+      "replicas: \(clusters.hasPrefix("[") ? 2 : 1), volumes: true",
+    ])
+    let capacity = draws.pick(["", "", ", podRate: 5/s", ", podRate: 5/s, maxReplicas: 9"])
+    let balancer = draws.pick(["", ", globalBalancer: anycast", ", globalBalancer: route53"])
+    let users = "from: '\(regions[0])', operation: call, service: web, arrivals: { poisson:"
+    let peak = draws.oneIn(3) ? ", { name: peak, \(users) 30/s }, during: [100s, 220s] }" : ""
+    return """
+      kubernetes: \(clusters)
+      services:
+        - { name: web, replicas: 6, routing: \(draws.pick(["any", "zone"]))\(capacity)\(balancer),
+            dependsOn: \(draws.pick(["[cart, db]", "[db, cart]"])) }
+        - { name: cart, replicas: \(draws.pick([2, 6])) }
+        - { name: db, \(database) }
+      load: [{ name: usual, \(users) 8/s } }\(peak)]
+      """
+  }
+
   var isKubernetes: Bool { design.contains("kubernetes") }
 
   /// Returns another random design with the same faults.

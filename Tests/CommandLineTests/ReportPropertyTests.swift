@@ -1,4 +1,3 @@
-import FedsimScenarioFormat
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimTestSupport
@@ -8,11 +7,24 @@ import XCTest
 @testable import FedsimReporting
 
 /// What a report says must hold up when the scenario is changed and run again. The full form
-/// tries 300 random scenarios, in parts that can run in parallel.
+/// tries 500 random scenarios, in parts that can run in parallel.
 final class ReportPropertyTests: XCTestCase {
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
   func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
   func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
+
+  func testRandomApplicationsPart1() throws { try checkApplications(part: 3) }
+  func testRandomApplicationsPart2() throws { try checkApplications(part: 4) }
+
+  private func checkApplications(part: UInt64) throws {
+    try LongRun.require()
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 8, long: 100)) {
+      var draws = Draws(seed: seed, .operations, part)
+      let design = RandomDesign(application: &draws)
+      let context = "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)"
+      try BlamedSettings(in: design, context).check()
+    }
+  }
 
   private func checkScenarios(part: UInt64) throws {
     if part != 1 { try LongRun.require() }
@@ -27,11 +39,10 @@ final class ReportPropertyTests: XCTestCase {
       XCTAssertEqual(Set(outages).count, outages.count, "An outage is stated twice.\(context)")
       checkNumbers(in: report, context)
       checkUnendedHarms(in: report, context)
-      checkKeys(of: design, report, context)
       try checkComparison(of: design, context)
       try checkLongerRun(of: design, report, context)
       try checkHarmlessFault(of: design, report, context)
-      try checkSetting(of: design, report, context)
+      try BlamedSettings(in: design, context).check()
     }
   }
 
@@ -43,22 +54,6 @@ final class ReportPropertyTests: XCTestCase {
         && $0.contains(/because|same reason/)
     }
     XCTAssertGreaterThanOrEqual(sentences.count, open.count, "\(open)\(context)")
-  }
-
-  /// The scenario accepts the key of every part of every cause.
-  private func checkKeys(of design: RandomDesign, _ report: PrintedReport, _ context: String) {
-    for cause in report.causes {
-      for key in cause.parts.compactMap(\.setting) {
-        let read = ScenarioReader.read(
-          bytes: Array(design.text.utf8), name: "random.yaml",
-          overrides: Cure(of: cause, in: design).overrides(for: key) ?? ["\(key)=1ms"])
-        // Only the key is in question here, and not the value.
-        let refusals = read.diagnostics.filter {
-          [.unknownKey, .badOverride, .conflictingKeys].contains($0.code)
-        }
-        XCTAssertEqual(refusals.map(\.message), [], key + context)
-      }
-    }
   }
 
   /// If a variant clearly differs in any row, the first sentence is about a row that differs.
@@ -113,34 +108,6 @@ final class ReportPropertyTests: XCTestCase {
     XCTAssertEqual(Set(report.harms).subtracting(calm.harms), [], context)
   }
 
-  /// Changing the setting that the first cause names reduces the figure that it explains.
-  private func checkSetting(of design: RandomDesign, _ report: PrintedReport, _ context: String)
-    throws
-  {
-    guard let cause = report.causes.first(where: { $0.parts[$0.main].setting != nil }),
-      let key = cause.parts[cause.main].setting
-    else { return }
-    let overrides = try XCTUnwrap(Cure(of: cause, in: design).overrides(for: key), key + context)
-    let cured = try PrintedReport.of(design.text, overrides, seed: design.seed)
-    let message = "\(overrides) for \(cause.row)\(context)\n\(cured.screen)"
-    guard let after = cured.cause(of: cause.row) else {
-      return XCTAssertLessThan(
-        cured[cause.row]?.value ?? 0, report[cause.row]?.value ?? .max, message)
-    }
-    // Moving members or a hub toward the worst region can make another region the worst.
-    let origins = [cause, after].map { $0.sentence.firstMatch(of: /[a-z]+-[a-z]+-\d/)?.output }
-    let hasMoved = origins[0] != origins[1]
-    if key.contains(/leader|hub|members|controlPlane/), hasMoved { return }
-    guard report[cause.row]?.status == "notRecovered" || cause.unit == "ppm" || hasMoved else {
-      return XCTAssertLessThan(after.total, cause.total, message)
-    }
-    // Shares always add up to the same, an outage that outlasts the run may do so again, and
-    // another region has another total. The named part must shrink in any case.
-    let part = cause.parts[cause.main]
-    let remaining = after.parts.first { $0.cause == part.cause }?.amount ?? 0
-    XCTAssertLessThan(remaining, part.amount, message)
-  }
-
   /// Every number in the verdict is the value of a cell or of one region's outage, and every number
   /// in the sentence of a cause is that of a part or of the total.
   private func checkNumbers(in report: PrintedReport, _ context: String) {
@@ -155,7 +122,9 @@ final class ReportPropertyTests: XCTestCase {
       check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: cells, context)
     }
     for cause in report.causes {
-      let amounts = [cause.total] + cause.parts.map(\.amount)
+      let amounts =
+        [cause.total] + cause.parts.map { $0.amount - $0.overlap }
+        + cause.parts.map { $0.amount + cause.parts[cause.main].amount }
       let values =
         cause.unit == "ns"
         ? amounts.map { ($0, "ns") } : amounts.map { ($0 * 1_000_000 / cause.total, "ppm") }
@@ -179,51 +148,6 @@ final class ReportPropertyTests: XCTestCase {
       XCTAssertTrue(
         values.contains { $1 == unit.name && abs(Double($0) / unit.size - number) <= tolerance },
         "\(match.output.0) in '\(sentence)'\(context)")
-    }
-  }
-}
-
-/// The change of a named setting that should reduce a cause: a shorter timer, a higher limit, a
-/// slighter fault, or members in the right place.
-private struct Cure {
-  private static let values: [String: String] = [
-    "timeout": "500ms", "electionTimeout": "500ms", "extra": "1ms", "loss": "0.1%",
-    "disk": "local-nvme", "listEvery": "200ms", "max": "1s", "streamDeadAfter": "2s",
-    "toleration": "1s", "nodeGrace": "11s", "taintEvery": "1s", "calls": "500/s",
-    "evictAfter": "1h", "webhook": "true", "routing": "region", "ttl": "1s", "maxPods": "250",
-    "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
-    "reportEvery": "100ms", "preVote": "true", "workers": "50", "deleteLostNodesAfter": "1s",
-    "rtt": "2ms", "nodeCheck": #"{"interval":"1s"}"#, "wave": "3", "outOfServiceAfter": "1s",
-  ]
-
-  private let cause: PrintedReport.Cause
-  private let design: RandomDesign
-
-  init(of cause: PrintedReport.Cause, in design: RandomDesign) {
-    (self.cause, self.design) = (cause, design)
-  }
-
-  /// Returns the values of `--set`; nil if no cure is known for `key`.
-  func overrides(for key: String) -> [String]? {
-    let name = String(key.split(separator: ".").last ?? "")
-    let etcd = key.hasPrefix("groups") ? "groups" : "kubernetes.etcd"
-    let region =
-      "aws:" + (cause.sentence.firstMatch(of: /from ([a-z]+-[a-z]+-\d)/)?.output.1 ?? "us-east-1")
-    let isOutage = !cause.row.contains(/Median|Tail/)
-    switch name {
-    case "members", "controlPlane":
-      // No fault of `RandomDesign` takes eu-west-1 away.
-      let home = isOutage ? "aws:eu-west-1" : region
-      return ["\(key)={\"\(home)\":3}", "\(etcd).leader=\(home)"]
-        + design.faults.indices.filter { design.faults[$0].contains("slowDisk") }.map {
-          "faults.\($0).target=\(home)"
-        }
-    case "for": return design.faults.indices.map { "faults.\($0).for=1s" } + ["\(key)=1s"]
-    case "leader": return ["\(key)=\(region)"]
-    case "hub": return ["\(key)=\(design.text.contains("hub: c2") ? "c0" : region)"]
-    case "failover": return ["\(key)=true", "federation.conflicts=lastWriter", "load.timeout=1s"]
-    case "evictAfter" where cause.row == "podsMissingFor": return ["\(key)=0s"]
-    default: return Self.values[name].map { ["\(key)=\($0)"] }
     }
   }
 }

@@ -110,6 +110,22 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   /// A Pending pod waits for a node, but the autoscaler has added as many as it may.
   case nodeLimit
 
+  /// Whether one change ends this wait for all services that have it.
+  package var isCommonToServices: Bool {
+    switch self {
+    case .podAutoscaler, .replicaLimit, .lockExpiry, .failover, .promotion, .noPromotion,
+      .noReplica,
+      .noMajority, .staleReplicas, .noStandby, .onlyReplica, .spread:
+      false
+    default: true
+    }
+  }
+
+  /// Whether a pod has no node to go to, so that no earlier eviction would bring it back sooner.
+  package var strandsPods: Bool {
+    [.noRoom, .spread, .volumeZone, .pinnedRegion, .nodeLimit].contains(self)
+  }
+
   /// Whether the cluster's API takes no writes.
   public var stopsAPI: Bool {
     [.clusterLost, .controlPlaneDown, .noQuorum, .slowDisk, .etcdElection, .apiServers].contains(

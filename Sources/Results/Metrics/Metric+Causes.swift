@@ -3,7 +3,7 @@ extension Metric {
   static let causeMetrics: [Metric] = [
     .unrecovered, .stillBlockedBy, .callDowntimeBy, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
-    .podOutageStart,
+    .podOutageStart, .callDowntimeOverlap, .keepAliveTimeouts,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -21,8 +21,16 @@ extension Metric {
   public static let callDowntimeBy: Metric = Metric(
     .scalar, "client.call.downtimeBy", "user downtime, by cause", .duration, .lower,
     [.region, .load, .kind, .service], needs: [.calls],
-    meaning: "The parts of client.call.downtime. Each second counts for the root cause of most of "
-      + "its failed calls. `kind` is as in client.call.rootCauses.")
+    meaning: "The parts of client.call.downtime. Time in which several waits overlap counts for "
+      + "the one that ends first. `kind` is as in client.call.rootCauses.")
+  public static let callDowntimeOverlap: Metric = Metric(
+    .scalar, "client.call.downtimeOverlap", "user downtime, shared", .duration, .lower,
+    [.region, .load, .kind, .service], needs: [.calls],
+    meaning: "The time within each part of client.call.downtimeBy in which another wait would "
+      + "have failed the calls too. Removing the cause gains only the rest of its part.")
+  public static let keepAliveTimeouts: Metric = Metric(
+    .scalar, "client.keepAliveTimeouts", "keepalive timeouts", .count, .lower, [.region],
+    meaning: "Number of connections to etcd members that clients closed after `load.keepAlive`.")
   public static let apiDowntimeBy: Metric = Metric(
     .scalar, "kubernetes.api.downtimeBy", "API downtime, by cause", .duration, .lower,
     [.cluster, .region, .kind], needs: [.kubernetes],

@@ -43,18 +43,20 @@ package struct Advice: Sendable {
   /// Returns the rows of interest: the harms, or else the latencies and the rollout.
   package static func concerns(of card: Scorecard) -> [ScoreRow] {
     let normal: [ScoreRow] = [
-      .writeMedian, .writeTail, .readMedian, .updateMedian, .callMedian, .rollout, .lagMedian,
+      .callMedian, .writeMedian, .writeTail, .readMedian, .updateMedian, .lookupMedian,
+      .keepAliveMedian, .watchMedian, .rollout, .lagMedian,
     ]
     return card.harms.isEmpty ? normal.filter { card[$0] != nil } : card.harms
   }
 
-  /// Returns the rows of which a change must improve one: the worst harm, lost data and each harm
-  /// that has not ended, or else the latencies.
+  /// Returns the rows of which a change must improve one: the worst harm, the users' downtime,
+  /// lost data and each harm that has not ended, or else the latencies.
   static func targets(of card: Scorecard) -> [ScoreRow] {
     let concerns = concerns(of: card)
     guard !card.harms.isEmpty else { return concerns }
     return concerns.filter {
-      $0 == concerns[0] || card.isUnended($0) || $0 == .dataLoss
+      $0 == concerns[0] || card.isUnended($0)
+        || [.callDowntime, .dataLoss, .lostWrites, .lostUpdates, .leasesLost].contains($0)
     }
   }
 
@@ -74,8 +76,8 @@ package struct Advice: Sendable {
         !remedy.addsPods || ![.podsMissingFor, .podsDown].contains($0)
       }
       let gain = improved.reduce(0.0) { sum, row in
-        let isWorstHarm = baseline.harms.first == row
-        let weight = isWorstHarm ? 10 : 1 / Double(1 + (concerns.firstIndex(of: row) ?? 0))
+        let isFirst = baseline.harms.first ?? .callMedian == row
+        let weight = isFirst ? 10 : 1 / Double(1 + (concerns.firstIndex(of: row) ?? 0))
         return sum + weight * effect.relativeGain(in: row)
       }
       let helps =
@@ -88,13 +90,18 @@ package struct Advice: Sendable {
     }
   }
 
-  /// The indexes in `trials` of the changes that help most, the best first. Of several values for
-  /// the same settings, only the best is among them.
+  /// The indexes in `trials` of the changes that help most, the best first. A change is left out
+  /// if a better one has the same words, or if a part of it does about as well.
   package var finalists: [Int] {
     let helpful = trials.indices.filter { !trials[$0].remedy.removesFault && trials[$0].score > 0 }
     let ranked = helpful.sorted { (trials[$1].score, $0) < (trials[$0].score, $1) }
     let distinct = ranked.filter { index in
-      ranked.first { trials[$0].remedy.keys == trials[index].remedy.keys } == index
+      let (own, score) = (trials[index].remedy, trials[index].score)
+      return ranked.first { trials[$0].remedy.field == own.field } == index
+        && !ranked.contains {
+          Set(trials[$0].remedy.overrides).isStrictSubset(of: own.overrides)
+            && trials[$0].score > score * 0.95
+        }
     }
     return first(Self.maxFinalists, of: distinct)
   }

@@ -22,7 +22,7 @@ struct ChangeEffect {
   /// Returns whether `row` clearly improves, and not only because a gap falls below the threshold
   /// from which it counts as downtime.
   func improves(_ row: ScoreRow) -> Bool {
-    guard after[row] != nil || row.baseline == nil && !row.isNormal,
+    guard after[row] != nil || row.baseline == nil && !row.isNormal, !dodgesFault,
       row.isClearlyWorse(bounds(row).before, than: bounds(row).after)
     else { return false }
     if row == .callDowntime { return relativeGain(in: .callsFailed) > 0.1 }
@@ -30,6 +30,15 @@ struct ChangeEffect {
     if before[row]?.metric == .apiDowntime { return relativeGain(in: .requestsFailed) > 0.5 }
     let gaps = [original, changed].map { $0.value(.outage, .value).present.max() ?? 0 }
     return gaps[1] < gaps[0] / 3
+  }
+
+  /// Whether the change delays the first election so much that a fault finds no leader to hit.
+  private var dodgesFault: Bool {
+    func leaders(_ run: SeedResult) -> Int {
+      let early = run.timeline.prefix { $0.kind != .faultStarted }
+      return Set(early.filter { $0.kind == .leaderElected }.map(\.cluster)).count
+    }
+    return zip(original.runs, changed.runs).contains { leaders($1) < leaders($0) }
   }
 
   /// Returns the share of the figure that the change removes.

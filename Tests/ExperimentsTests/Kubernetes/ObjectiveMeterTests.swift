@@ -4,6 +4,10 @@ import XCTest
 
 @testable import FedsimExperiments
 
+extension String: WaitCause {
+  public func isSameWait(as other: String) -> Bool { self == other }
+}
+
 /// The measured downtime is that of the outages, at any rate of calls.
 final class ObjectiveMeterTests: XCTestCase {
   /// Returns the mean downtime in seconds over 20 runs of 300 s. `failing` gives the percentage of
@@ -11,11 +15,11 @@ final class ObjectiveMeterTests: XCTestCase {
   private func downtime(atRate rate: Int64, failing: (_ second: Int64) -> UInt64) -> Double {
     let results = (UInt64(1)...20).map { seed in
       var draws = Draws(seed: seed, .operations, 0)
-      var meter = ObjectiveMeter<Int>(objective: 990_000)
+      var meter = ObjectiveMeter<String>(objective: 990_000)
       for _ in 0..<300 * rate {
         let time = SimTime.zero + draws.duration(below: .seconds(300))
         let succeeded = draws.below(100) >= failing(time.nanoseconds / 1_000_000_000)
-        meter.record(began: time, failure: succeeded ? nil : 0)
+        meter.record(began: time, failure: succeeded ? nil : "a")
       }
       return Double(meter.finish().downtime.nanoseconds) / 1e9
     }
@@ -39,7 +43,23 @@ final class ObjectiveMeterTests: XCTestCase {
     XCTAssertEqual(
       result.causes.parts.map { ($0.time.nanoseconds + 500_000_000) / 1_000_000_000 }, [10, 60])
     XCTAssertEqual(result.causes.parts.reduce(.zero) { $0 + $1.time }, result.downtime)
-    XCTAssertEqual(result.remainingCause, "long and slight")
+    XCTAssertEqual(result.remainingCauses, ["long and slight"])
+    XCTAssertEqual(result.overlaps.parts.count, 0)
+  }
+
+  func testOfTwoWaitsOnlyTheLongerHasTimeOfItsOwn() {
+    for isHidden in [false, true] {
+      var meter = ObjectiveMeter<String>(objective: 990_000)
+      for call in Int64(0)..<1_000 {
+        let time = SimTime.zero + .milliseconds(100 * call)
+        let meetsShort = call < 350 && (isHidden || call % 17 > 0)
+        meter.record(began: time, failure: meetsShort ? "short" : call < 500 ? "long" : nil)
+        if isHidden, meetsShort { meter.recordWait(for: "long", at: time) }
+      }
+      let result = meter.finish()
+      let gains = ["short", "long"].map { result.causes[$0] - result.overlaps[$0] }
+      XCTAssertEqual(gains.map { ($0.nanoseconds + 500_000_000) / 1_000_000_000 }, [0, 15])
+    }
   }
 
   func testAPartialOutageIsNotShortenedOrSplit() {

@@ -1,5 +1,6 @@
 import FedsimAdvice
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
@@ -24,9 +25,13 @@ struct Advisor {
     baseline.runs = [outcome.runs[card.harms.first.flatMap { card[$0]?.worstRun } ?? 0]]
     let seed = baseline.runs[0].seed
     var variants: [(remedy: Remedy, plan: Plan)] = []
-    for remedy in Remedy.candidates(for: plan, baseline)
+    let known = source.read(bytes, overrides: overrides).diagnostics
+    let catalog = RemedyCatalog(plan, baseline) { variant(of: plan, with: $0, known) != nil }
+    for var remedy in catalog.candidates(for: outcome.recordedWaits)
     where variants.count < Advice.maxChanges {
-      if let variant = variant(of: plan, with: remedy) { variants.append(variant) }
+      guard let variant = variant(of: plan, with: remedy.overrides, known) else { continue }
+      remedy.overrides = variant.changes
+      variants.append((remedy, variant.plan))
     }
     guard let reruns = try simulate(variants.map(\.plan), seeds: [seed], in: context) else {
       return nil
@@ -54,25 +59,27 @@ struct Advisor {
     return zip(plans, results).map(context.simulator.outcome)
   }
 
-  /// Returns the scenario with `remedy`; nil if that is invalid, unwise, or changes nothing.
-  private func variant(of plan: Plan, with remedy: Remedy) -> (remedy: Remedy, plan: Plan)? {
-    var remedy = remedy
-    var result = source.read(bytes, overrides: overrides + remedy.overrides)
+  /// Returns the scenario with `wanted`; nil if that is invalid, unwise, or changes nothing.
+  private func variant(of plan: Plan, with wanted: [String], _ known: [Diagnostic]) -> (
+    changes: [String], plan: Plan
+  )? {
+    var changes = wanted
+    var result = source.read(bytes, overrides: overrides + changes)
     // The length of a Kubernetes run can follow from its timers and faults.
     if let changed = result.plan, changed.duration != plan.duration {
-      remedy.overrides.append("duration=\(durationText(plan.duration.nanoseconds))")
-      result = source.read(bytes, overrides: overrides + remedy.overrides)
+      changes.append("duration=\(durationText(plan.duration.nanoseconds))")
+      result = source.read(bytes, overrides: overrides + changes)
     }
-    // A change must not draw a warning of a kind that the scenario does not have already.
-    let known = source.read(bytes, overrides: overrides).diagnostics
+    // A change must not draw a warning of a kind that the scenario does not have already. It may
+    // make a key of the file redundant, but must have an effect itself.
     let isRefused = result.diagnostics.contains { found in
       found.code == .withoutEffect
-        ? !known.contains { $0.message == found.message }
+        ? found.place.file == "--set" && !known.contains { $0.message == found.message }
         : !known.contains { $0.code == found.code }
     }
     guard let changed = result.plan, !isRefused,
-      ResolvedPlan(plan: changed).text != ResolvedPlan(plan: plan).text
+      changed.digestText != plan.digestText
     else { return nil }
-    return (remedy, changed)
+    return (changes, changed)
   }
 }

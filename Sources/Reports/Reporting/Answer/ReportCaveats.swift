@@ -28,7 +28,7 @@ struct ReportCaveats {
 
   /// A note that the default compaction ran, although plain etcd has none; nil if it did not.
   private var compactionNote: String? {
-    facts.lazy.compactMap { $0.outcome.settings["groups.compactEvery"] }.first.map { _ in
+    facts.lazy.compactMap { $0.outcome.settings[.compactEvery] }.first.map { _ in
       "etcd is compacted every 5 min here, as under Kubernetes. Plain etcd never is, and fills up "
         + "(`groups.compactEvery`)."
     }
@@ -43,8 +43,8 @@ struct ReportCaveats {
   /// Returns a warning if the capacity matters but depends on CPU times that were never measured.
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
   static func capacityWarning(of outcome: Outcome, variesLoad: Bool = false) -> String? {
-    let isCPUBound = Overload(ofRequestsIn: outcome)?.cause.setting == "groups.processing.request"
-    guard variesLoad || isCPUBound, let preset = outcome.settings["groups.preset"],
+    let isCPUBound = Overload(ofRequestsIn: outcome)?.cause.setting == .requestCPU
+    guard variesLoad || isCPUBound, let preset = outcome.settings[.etcdPreset],
       !["cloud", "etcd-3.5-small"].contains(preset)
     else { return nil }
     return "Warning: the capacity depends on assumed CPU times (`groups.processing`). The presets "

@@ -1,6 +1,8 @@
 import FedsimResults
 
 extension Blocker {
+  private typealias Words = (title: String, text: String, setting: Setting?)
+
   /// Returns the label of the blocker in a table, and its cause. `cluster` and `service` are the
   /// names of those that were waiting, if they are known.
   func part(
@@ -8,37 +10,40 @@ extension Blocker {
   ) -> Breakdown.Part {
     let settings = outcome.settings
     let isHub =
-      cluster != nil && [settings["federation.hub"], settings["gitops.cluster"]].contains(cluster)
+      cluster != nil && [settings[.hub], settings[.gitOpsCluster]].contains(cluster)
     let place =
-      isHub && settings["gitops.tool"] == nil
+      isHub && settings[.gitOpsTool] == nil
       ? " in the hub"
       : outcome.clusters.count > 1 ? cluster.map { " in the cluster \($0)" } ?? "" : ""
     let (title, text, key) =
-      wordsAboutLoss(of: outcome.clusters.count > 1 ? cluster : nil, in: outcome)
+      wordsAboutLoss(of: outcome.clusters.count > 1 ? cluster : nil, for: amount, in: outcome)
       ?? words(place: place, service: service, in: outcome)
-    return Breakdown.Part(title, text, key, amount)
+    var part = Breakdown.Part(title, RootCause(text, key, of: service), amount)
+    // A wait for a new node that is shorter than its start has ended with the fault.
+    part.outlastsTimers =
+      strandsPods || self == .newNode && amount < outcome.duration(ofSetting: .nodeStart) ?? 0
+    return part
   }
 
   /// Returns the words of a blocker that follows from the loss of `cluster`, which is one of
   /// several.
-  private func wordsAboutLoss(of cluster: String?, in outcome: Outcome)
-    -> (title: String, text: String, setting: String?)?
-  {
+  private func wordsAboutLoss(of cluster: String?, for time: Int64, in outcome: Outcome) -> Words? {
     let (name, tool) = (cluster.map { "the cluster \($0)" } ?? "a cluster", outcome.gitOpsTool)
     switch self {
     case .clusterLost: return ("cluster lost", "the loss of \(name)", nil)
     case .earlierWave:
       let text = "an earlier wave of the rollout that waits for \(name), which is lost"
-      return ("earlier wave", text, tool == nil ? "federation.placement.wave" : "gitops.skipAfter")
+      return ("earlier wave", text, tool == nil ? .hubWave : .skipAfter)
     case .noNodes where cluster != nil:
       let text = "the loss of every node of \(name)"
       let isHubDown = outcome.hasData(.deployBlockedBy, filter: Labels(.kind, Self.hub.rawValue))
+      // The hub's toleration begins only when it has noticed the loss.
+      let noticed = outcome.value(.failover, .max, filter: FailoverStage.detected.filter).merged
       return switch outcome.system?.failover {
       case .on where isHubDown:
         ("no nodes", "\(text), whose replicas the hub cannot move while it is down", nil)
-      case .on: ("no nodes", text, "federation.evictAfter")
-      case .off:
-        ("no nodes", "\(text), whose replicas the hub does not move", "federation.evictAfter")
+      case .on: ("no nodes", text, noticed ?? .max < time / 2 ? .evictAfter : nil)
+      case .off: ("no nodes", "\(text), whose replicas the hub does not move", .evictAfter)
       case .noHub, nil:
         (
           "no nodes",
@@ -49,75 +54,68 @@ extension Blocker {
     }
   }
 
-  private func words(place: String, service: String, in outcome: Outcome)
-    -> (title: String, text: String, setting: String?)
-  {
+  private func words(place: String, service: String, in outcome: Outcome) -> Words {
     let tool = outcome.gitOpsTool ?? "Argo CD"
     return switch self {
     case .controlPlaneDown:
       (
         "no control plane", "the loss of the whole control plane\(place), and so of etcd's quorum",
-        "groups.members"
+        .members
       )
-    case .noQuorum: ("no quorum", "the loss of etcd's quorum\(place)", "groups.members")
-    case .slowDisk: ("slow disk", "the slowed-down disk", "faults.extra")
+    case .noQuorum: ("no quorum", "the loss of etcd's quorum\(place)", .members)
+    case .slowDisk: ("slow disk", "the slowed-down disk", .faultDiskDelay)
     case .etcdElection:
       outcome.failingElections.map { ("etcd elections", $0.text, $0.setting) }
         ?? ("etcd election", "the election of an etcd leader\(place)", nil)
     case .apiServers: ("no API server", "API servers that are down or restarting\(place)", nil)
     case .manager: ("new manager", "the wait for a new controller manager\(place)", nil)
     case .scheduler: ("new scheduler", "the wait for a new scheduler\(place)", nil)
-    case .partition: ("partition", "the partition", "faults.for")
+    case .partition: ("partition", "the partition", .faultLength)
     case .regionCutOff:
-      ("region cut off", "a partition between a region's nodes and the control plane", "faults.for")
-    case .packetLoss: ("packet loss", "packet loss between regions", "faults.loss")
-    case .linkDelay: ("link delay", "the delay that the fault adds to a link", "faults.rtt")
+      ("region cut off", "a partition between a region's nodes and the control plane", .faultLength)
+    case .packetLoss: ("packet loss", "packet loss between regions", .faultLoss)
+    case .linkDelay: ("link delay", "the delay that the fault adds to a link", .faultRTT)
     case .hub: ("hub down", "the outage of the federation's hub", nil)
     case .agent: ("agent down", "the wait for the hub's agent\(place)", nil)
     case .gitOpsController: ("\(tool) down", "the outage of \(tool)'s controller", nil)
     case .gitOpsPod where tool == "Flux":
-      ("Flux down", "the replacement of Flux's only controller pod", "kubernetes.toleration")
+      ("Flux down", "the replacement of Flux's only controller pod", .toleration)
     case .gitOpsPod:
       (
         "Argo CD down",
         "Argo CD's only controller pod, which is not replaced while its Node exists",
-        "kubernetes.deleteLostNodesAfter"
+        .deleteLostNodesAfter
       )
-    case .healthChecks: ("health checks", "Flux's workers waiting for health checks", "gitops.wait")
+    case .healthChecks: ("health checks", "Flux's workers waiting for health checks", .gitOpsWait)
     case .repository: ("no Git", "a Git repository that \(tool) cannot reach", nil)
-    case .rateLimit: ("rate limit", "the rate limit of the controllers", "kubernetes.calls")
+    case .rateLimit: ("rate limit", "the rate limit of the controllers", .controllerRate)
     case .evictedByHub:
       (
         "eviction by the hub", "the hub's eviction of a running cluster, which removes its pods",
-        "federation.evictAfter"
+        .evictAfter
       )
     case .grace:
-      (
-        "grace period", "the grace period before a silent node is marked NotReady",
-        "kubernetes.nodeGrace"
-      )
+      ("grace period", "the grace period before a silent node is marked NotReady", .nodeGrace)
     case .markingQueue:
-      ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
+      ("marking pods", "the rate limit at which pods are marked as not ready", .controllerRate)
     default:
       wordsAboutDiscovery(service) ?? wordsAboutDatabase(service, in: outcome)
         ?? wordsAboutPods(place: place, service: service)
     }
   }
 
-  private func wordsAboutDiscovery(_ service: String)
-    -> (title: String, text: String, setting: String?)?
-  {
+  private func wordsAboutDiscovery(_ service: String) -> Words? {
     switch self {
     case .keptEndpoints:
       (
         "stale endpoints",
         "the endpoints of an unreachable cluster, which the callers' cluster keeps",
-        "federation.staleEndpoints"
+        .staleEndpoints
       )
     case .watchTimeout:
       (
         "watch timeout", "stale endpoints, until the watch on their cluster times out",
-        "federation.streamDeadAfter"
+        .streamDeadAfter
       )
     case .peerProbes:
       ("health probes", "stale endpoints, until the health probes of their cluster fail", nil)
@@ -131,40 +129,31 @@ extension Blocker {
     case .withdrawnEndpoints:
       (
         "withdrawn endpoints", "the withdrawal of a cluster whose pods still answer",
-        "federation.staleEndpoints"
+        .staleEndpoints
       )
-    case .nameCache:
-      ("DNS cache", "outdated addresses in the callers' DNS caches", "federation.nameTTL")
-    case .ignoredTTL: ("ignored TTL", "clients that keep their first DNS answer", "load.ignoreTTL")
+    case .nameCache: ("DNS cache", "outdated addresses in the callers' DNS caches", .nameTTL)
+    case .ignoredTTL: ("ignored TTL", "clients that keep their first DNS answer", .ignoreTTL)
     case .staticEndpoints:
-      (
-        "static endpoints", "a dead external endpoint, which nothing checks",
-        "federation.endpointChoice"
-      )
+      ("static endpoints", "a dead external endpoint, which nothing checks", .endpointChoice)
     case .ejection: ("ejection", "the wait until the callers' proxies eject a failing cluster", nil)
     case .noPods: ("no endpoint", "\(service) having no endpoint in any cluster", nil)
     case .hubFailover:
-      (
-        "hub failover", "\(service) having no endpoint until the hub moves its pods",
-        "federation.evictAfter"
-      )
+      ("hub failover", "\(service) having no endpoint until the hub moves its pods", .evictAfter)
     default: nil
     }
   }
 
-  private func wordsAboutDatabase(_ service: String, in outcome: Outcome)
-    -> (title: String, text: String, setting: String?)?
-  {
-    let (key, settings) = ("services.\(service)", outcome.settings)
-    let kind = settings["\(key).replication"]
-    let placement = "\(key).\(settings["\(key).endpoints"] == nil ? "regions" : "endpoints")"
+  private func wordsAboutDatabase(_ service: String, in outcome: Outcome) -> Words? {
+    let settings = outcome.settings
+    let kind = settings[.replication, of: service]
+    let placement: Setting = settings[.endpoints, of: service] == nil ? .regions : .endpoints
     let elsewhere =
       kind == "managed"
       ? " in another region" : outcome.clusters.count > 1 ? " in another cluster" : ""
     return switch self {
-    case .failover: ("failover", "the failover of \(service)", "\(key).failoverTime")
+    case .failover: ("failover", "the failover of \(service)", .failoverTime)
     case .lockExpiry:
-      ("lock", "the wait until the lock of the primary of \(service) expires", "\(key).patroni.ttl")
+      ("lock", "the wait until the lock of the primary of \(service) expires", .lockTTL)
     case .lockRenewal:
       (
         "lock renewal",
@@ -179,33 +168,30 @@ extension Blocker {
     case .promotion:
       (
         "promotion", "the wait for somebody to promote a replica of \(service)\(elsewhere)",
-        "\(key).promoteAfter"
+        .promoteAfter
       )
     case .noPromotion:
-      (
-        "no promotion", "a replica of \(service)\(elsewhere) that nobody promotes",
-        "\(key).promoteAfter"
-      )
+      ("no promotion", "a replica of \(service)\(elsewhere) that nobody promotes", .promoteAfter)
     case .onlyReplica:
       (
         "only replica", "the only replica of \(service), whose volume is in a lost zone",
-        "\(key).replication"
+        .replication
       )
-    case .noReplica where settings["\(key).replicas"] == "1":
-      ("no replica", "the loss of the only replica of \(service)", "\(key).replicas")
+    case .noReplica where settings[.replicas, of: service] == "1":
+      ("no replica", "the loss of the only replica of \(service)", .replicas)
     case .noReplica: ("no replica", "the loss of every replica of \(service)", placement)
     case .noMajority:
       ("no majority", "the loss of a majority of the replicas of \(service)", placement)
     case .staleReplicas:
       (
         "stale replicas", "the lack of a replica of \(service) that has all of its writes",
-        settings["\(key).promoteAfter"] == "never" && kind != "quorum" ? "\(key).promoteAfter" : nil
+        settings[.promoteAfter, of: service] == "never" && kind != "quorum" ? .promoteAfter : nil
       )
     case .noStandby:
       (
         "no standby",
         "writes of \(service) that wait for a synchronous replica that they cannot reach",
-        "\(key).synchronous"
+        .synchronous
       )
     case .primaryCutOff:
       (
@@ -217,49 +203,30 @@ extension Blocker {
     }
   }
 
-  private func wordsAboutPods(place: String, service: String) -> (
-    title: String, text: String, setting: String?
-  ) {
-    let ofService = service.isEmpty ? "services" : "services.\(service)"
-    return switch self {
-    case .toleration:
-      ("toleration", "the pods' toleration of an unreachable node", "kubernetes.toleration")
+  private func wordsAboutPods(place: String, service: String) -> Words {
+    switch self {
+    case .toleration: ("toleration", "the pods' toleration of an unreachable node", .toleration)
     case .markedNodes:
       (
         "nodes NotReady", "nodes that are marked NotReady, whose running pods leave the Service",
         nil
       )
     case .evicted:
-      (
-        "eviction", "the eviction of running pods whose nodes were out of contact",
-        "kubernetes.toleration"
-      )
+      ("eviction", "the eviction of running pods whose nodes were out of contact", .toleration)
     case .podCrash: ("crash", "the crash of a pod", nil)
     case .keptConnection:
-      (
-        "kept connections", "connections that stay with a dead or unreachable pod",
-        "load.connection"
-      )
+      ("kept connections", "connections that stay with a dead or unreachable pod", .connection)
     case .unevenConnections:
       (
         "kept connections", "connections that stay with overloaded pods while other pods have room",
-        "load.connection"
+        .connection
       )
     case .podAutoscaler:
-      (
-        "autoscaling", "the time that the pod autoscaler needs to add pods",
-        "\(ofService).targetUtilization"
-      )
+      ("autoscaling", "the time that the pod autoscaler needs to add pods", .targetUtilization)
     case .replicaLimit:
-      (
-        "replica limit", "an overload of \(service), whose autoscaler is at its limit",
-        "\(ofService).maxReplicas"
-      )
+      ("replica limit", "an overload of \(service), whose autoscaler is at its limit", .maxReplicas)
     case .volumeDetach:
-      (
-        "volume", "the wait before a volume is detached from a dead node",
-        "kubernetes.outOfServiceAfter"
-      )
+      ("volume", "the wait before a volume is detached from a dead node", .outOfServiceAfter)
     case .endpoints: ("stale endpoints", "the wait until kube-proxy drops the dead pods", nil)
     case .noPower: ("no power", "the wait for a node that returns before its pods are evicted", nil)
     case .podRestart: ("pod restart", "the wait until a restarted node runs its pods again", nil)
@@ -271,29 +238,16 @@ extension Blocker {
         "old pod",
         "the StatefulSet\(service.isEmpty ? "" : " \(service)"), which replaces no pod "
           + "while its dead Node exists",
-        "kubernetes.deleteLostNodesAfter"
+        .outOfServiceAfter
       )
-    default: wordsAboutScheduling(service: ofService)
-    }
-  }
-
-  /// `service` is the path of the service's keys.
-  private func wordsAboutScheduling(service: String) -> (
-    title: String, text: String, setting: String?
-  ) {
-    switch self {
-    case .newNode:
-      ("new node", "the wait for the autoscaler to add a node", "kubernetes.autoscaler.nodeStart")
+    case .newNode: ("new node", "the wait for the autoscaler to add a node", .nodeStart)
     case .nodeLimit:
-      (
-        "node limit", "full nodes, to which the autoscaler may add no more",
-        "kubernetes.autoscaler.maxNodesPerZone"
-      )
-    case .noRoom: ("no room", "the lack of a ready node with room", "kubernetes.maxPods")
+      ("node limit", "full nodes, to which the autoscaler may add no more", .maxNodesPerZone)
+    case .noRoom: ("no room", "the lack of a ready node with room", .maxPods)
     case .spread:
       (
         "spread constraint", "a hard spread constraint that requires a zone without ready nodes",
-        "\(service).spread"
+        .spread
       )
     case .pinnedRegion:
       ("pinned region", "pods that may run only in a region without ready nodes", nil)
@@ -305,5 +259,5 @@ extension Blocker {
 
 extension Outcome {
   /// The name of the GitOps tool; nil without one.
-  var gitOpsTool: String? { settings["gitops.tool"].map { $0 == "flux" ? "Flux" : "Argo CD" } }
+  var gitOpsTool: String? { settings[.gitOpsTool].map { $0 == "flux" ? "Flux" : "Argo CD" } }
 }

@@ -29,9 +29,9 @@ struct Bottleneck {
     let cause = kind.cause(
       at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])", in: outcome
     )
-    let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
+    let isFault = kind == .packetLoss && outcome.settings[.faultLoss] != nil
     self.kind = kind
-    self.cause = isFault ? RootCause(cause.text, "faults.loss") : cause
+    self.cause = isFault ? RootCause(cause.text, .faultLoss) : cause
   }
 }
 
@@ -39,29 +39,23 @@ extension QueueKind {
   /// Returns the cause that the queue stands for. `location` is " in x", " from x to y" or empty.
   func cause(at location: String = "", in outcome: Outcome) -> RootCause {
     switch self {
-    case .processor:
-      RootCause("the CPU of the etcd members\(location)", "groups.processing.request")
+    case .processor: RootCause("the CPU of the etcd members\(location)", .requestCPU)
     case .largeValues where outcome.total(.watchEvents) > outcome.total(.operationsSucceeded):
-      RootCause(
-        "the CPU time to send each event to every watcher\(location)", "load.clients")
-    case .largeValues where outcome.settings["groups.processing.keyWalk"] != nil:
-      RootCause(
-        "the CPU time for the keys that a range counts and returns\(location)", "load.keys.count")
-    case .largeValues: RootCause("the CPU time for large values\(location)", "load.valueSize")
+      RootCause("the CPU time to send each event to every watcher\(location)", nil)
+    case .largeValues where outcome.settings[.keyWalk] != nil:
+      RootCause("the CPU time for the keys that a range counts and returns\(location)", nil)
+    case .largeValues: RootCause("the CPU time for large values\(location)", .valueSize)
     case .apply
-    where outcome.settings["groups.processing.apply"] == nil
-      && outcome.settings["groups.processing.keyWrite"] != nil:
-      RootCause(
-        "the apply loop\(location), which a change of many keys blocks",
-        "groups.processing.keyWrite")
-    case .apply:
-      RootCause("the apply loop of the etcd members\(location)", "groups.processing.apply")
-    case .diskThroughput: RootCause("disk throughput\(location)", "groups.diskThroughput")
-    case .slowDisk: RootCause("the slowed-down disk\(location)", "faults.extra")
-    case .bandwidth: RootCause("the bandwidth of the link\(location)", "bandwidth")
-    case .window: RootCause("the TCP window of the link\(location)", "window")
+    where outcome.settings[.applyTime] == nil
+      && outcome.settings[.keyWrite] != nil:
+      RootCause("the apply loop\(location), which a change of many keys blocks", nil)
+    case .apply: RootCause("the apply loop of the etcd members\(location)", .applyTime)
+    case .diskThroughput: RootCause("disk throughput\(location)", .diskThroughput)
+    case .slowDisk: RootCause("the slowed-down disk\(location)", .faultDiskDelay)
+    case .bandwidth: RootCause("the bandwidth of the link\(location)", .bandwidth)
+    case .window: RootCause("the TCP window of the link\(location)", .window)
     case .slowStart: RootCause("TCP's slow start on the link\(location)", nil)
-    case .packetLoss: RootCause("packet loss on the link\(location)", "loss")
+    case .packetLoss: RootCause("packet loss on the link\(location)", .loss)
     }
   }
 }

@@ -10,12 +10,18 @@ struct Breakdown {
     var title: String
     var cause: RootCause
     var amount: Int64
+    /// The share of `amount` that another wait would take over if this cause were removed.
+    var overlap: Int64 = 0
+    /// Whether the wait lasts as long as the fault, however soon the waits before it end.
+    var outlastsTimers: Bool = false
+
+    var gain: Int64 { amount &- overlap }
 
     init(_ title: String, _ cause: RootCause, _ amount: Int64) {
       (self.title, self.cause, self.amount) = (title, cause, amount)
     }
 
-    init(_ title: String, _ text: String, _ setting: String?, _ amount: Int64) {
+    init(_ title: String, _ text: String, _ setting: Setting?, _ amount: Int64) {
       self.init(title, RootCause(text, setting), amount)
     }
   }
@@ -25,9 +31,11 @@ struct Breakdown {
   /// A clause that the total time completes, or else the noun for what is counted.
   let subject: String
   let unit: ScoreRow.Unit
-  let parts: [Part]
+  var parts: [Part]
   /// The index of the part to name.
   var main: Int
+  /// The index of a part that lasts as long, so that removing only one of the two gains nothing.
+  private var rival: Int?
   /// Whether that part still blocked the recovery when the run ended.
   private(set) var isStillBlocked: Bool = false
   /// The index of the run in which the parts follow each other during an outage; nil if they
@@ -47,6 +55,7 @@ struct Breakdown {
         return merged.append(part)
       }
       merged[known].amount &+= part.amount
+      merged[known].overlap &+= part.overlap
       if merged[known].title != part.title { merged[known].title = part.cause.text }
     }
     guard let main = parts.indices.max(by: { parts[$0].amount < parts[$1].amount }) else {
@@ -71,16 +80,43 @@ struct Breakdown {
     return found
   }
 
-  /// Makes the part with this cause the main one, because the outage has not ended for it.
-  mutating func blame(_ cause: RootCause?) {
-    guard let index = parts.firstIndex(where: { $0.cause == cause }) else { return }
-    main = index
-    isStillBlocked = true
+  /// Makes the wait that ends an outage the main part. If the outage has not ended, that is among
+  /// the `remaining` causes.
+  mutating func blame(remaining: [RootCause?] = []) {
+    let least = total / 20
+    let open = parts.indices.filter { remaining.contains(parts[$0].cause) }
+    let lasting = parts.indices.filter { parts[$0].outlastsTimers && parts[$0].amount > least }
+    let candidates = [open, lasting].first { !$0.isEmpty } ?? Array(parts.indices)
+    isStillBlocked = !open.isEmpty
+    main = candidates.max { parts[$0].gain < parts[$1].gain } ?? main
+    guard isStillBlocked ? open.count > 1 : parts[main].gain < least else { return }
+    let tied = (isStillBlocked ? open : Array(parts.indices)).filter { parts[$0].overlap > 0 }
+      .sorted { parts[$0].amount > parts[$1].amount }
+    if tied.count > 1 { (main, rival) = (tied[0], tied[1]) }
   }
+
+  /// The cause to name. It has no setting if it gains little, or if two waits end together.
+  var cause: RootCause {
+    guard let rival else {
+      let isSlight = !isStillBlocked && gain < total / 20
+      return isSlight ? RootCause(parts[main].cause.text, nil) : parts[main].cause
+    }
+    if parts[rival].cause.text == parts[main].cause.text {
+      return RootCause(parts[main].cause.text, nil)
+    }
+    let texts = [main, rival].map { parts[$0].cause.brief ?? parts[$0].cause.text }
+    return RootCause("two things at once: \(texts[0]), and \(texts[1])", nil)
+  }
+
+  /// The share of the total that is due to `cause` alone.
+  var gain: Int64 { rival.map { parts[main].amount &+ parts[$0].amount } ?? parts[main].gain }
+
+  /// Whether `cause` is named because it ends after other waits that overlap with it.
+  var hasLead: Bool { rival == nil && parts.contains { $0.overlap > (total &- gain) / 4 } }
 
   /// Returns the sentence that names the main part.
   func sentence(in outcome: Outcome) -> String {
-    let part = parts[main]
+    let part = Part("", cause, gain)
     let scale = PlainNumber.commonScale(for: [total, part.amount])
     let cause = part.cause.textWithSetting(in: outcome, scale: unit == .nanoseconds ? scale : nil)
     let isWhole = part.amount >= total - total / 50
@@ -104,10 +140,11 @@ struct Breakdown {
 
   /// Returns the entry in the key "causes" of a result file.
   func encoded(in outcome: Outcome) -> JSONNode {
-    let all = parts.map { part -> JSONNode in
+    let all = parts.enumerated().map { index, part -> JSONNode in
       [
-        "cause": .string(part.cause.text), "setting": .string(part.cause.setting(in: outcome)),
-        "amount": .number(part.amount),
+        "cause": .string(part.cause.text),
+        "setting": .string((index == main ? cause : part.cause).setting(in: outcome)),
+        "amount": .number(part.amount), "overlap": .number(part.overlap),
       ]
     }
     return [

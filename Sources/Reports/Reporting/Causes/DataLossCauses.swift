@@ -28,28 +28,23 @@ struct DataLossCauses {
   }
 
   private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
-    let key = "services.\(service)"
-    let hasLag = outcome.duration(ofSetting: "\(key).replicationLag") ?? 0 > 0
-    if outcome.settings["\(key).synchronous"] == "true" {
+    let hasLag = outcome.duration(ofSetting: .replicationLag, of: service) ?? 0 > 0
+    if outcome.settings[.synchronous, of: service] == "true" {
       return causeDespiteStandby(kind, in: service)
     }
-    return switch kind {
-    case .lag:
-      RootCause(
-        "the asynchronous replication of \(service), whose last writes were still on their way",
-        hasLag ? "\(key).replicationLag" : "\(key).synchronous")
-    case .partition:
-      RootCause(
+    let text =
+      switch kind {
+      case .lag:
+        "the asynchronous replication of \(service), whose last writes were still on their way"
+      case .partition:
         "the primary of \(service) taking writes while it was cut off from the replica that "
-          + "replaced it", "\(key).synchronous")
-    case .replicaDown, .standbyGivenUp:
-      RootCause(
-        "the promotion of a replica of \(service) that had been down", "\(key).synchronous")
-    case .twoPrimaries:
-      RootCause(
-        "the old primary of \(service) taking writes after another had been promoted",
-        "\(key).synchronous")
-    }
+          + "replaced it"
+      case .replicaDown, .standbyGivenUp:
+        "the promotion of a replica of \(service) that had been down"
+      case .twoPrimaries:
+        "the old primary of \(service) taking writes after another had been promoted"
+      }
+    return RootCause(text, kind == .lag && hasLag ? .replicationLag : .synchronous, of: service)
   }
 
   /// Returns why a synchronous database has lost writes.
@@ -59,7 +54,7 @@ struct DataLossCauses {
         "the promotion of a standby of \(service) that lacked writes which another had confirmed",
         nil)
     }
-    return outcome.settings["services.\(service).replication"] == "lock"
+    return outcome.settings[.replication, of: service] == "lock"
       ? RootCause("Patroni giving up the synchronous standby of \(service)", nil)
       : RootCause("a promoted primary of \(service) taking writes before it had a standby", nil)
   }
@@ -67,7 +62,7 @@ struct DataLossCauses {
   /// The sentence on the condition of an automatic failover to another region, if there was one.
   var sentences: [String] {
     let operated = services(with: .promotions, Labels(.kind, Promotion.acrossRegions.rawValue))
-      .filter { outcome.settings["services.\($0).replication"] == "primary" }
+      .filter { outcome.settings[.replication, of: $0] == "primary" }
     guard !operated.isEmpty else { return [] }
     return [
       "The failover of \(operated.listed) to another region assumes that the database's operator "

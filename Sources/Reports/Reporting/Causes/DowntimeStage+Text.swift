@@ -36,88 +36,58 @@ extension DowntimeStage {
     {
       return elections
     }
-    /// Returns the first of the timers `keys` that can have expired within the downtime.
-    func expired(_ keys: String...) -> String? {
-      keys.first { key in
-        settings[key] != nil
-          && facts.outcome.duration(ofSetting: key) ?? 0 <= downtime &+ downtime / 5
-      }
-    }
+    let hasTimedOut =
+      facts.outcome.total(.errors, filter: Labels(.kind, "context deadline exceeded")) > 0
+    let timeout: Setting? = hasTimedOut ? .clientTimeout : nil
     switch self {
-    // Clients that are cut off could not reach another cluster either.
-    case .noQuorum
-    where settings["load.failover"] != nil
-      && !facts.outcome.faults.contains { $0.kind == .partition }:
-      return RootCause(
-        "the loss of quorum in their own cluster, from which they cannot fail over", "load.failover"
-      )
-    case .noQuorum:
-      return RootCause("the loss of etcd's quorum", "groups.members")
-    case .startUp: return RootCause("a member opening its database", "load.keys.count")
+    case .noQuorum: return RootCause("the loss of etcd's quorum", .members)
+    case .startUp: return RootCause("a member opening its database", .keyCount)
     case .firstElection:
       return facts.hasClusterWithoutLeader
-        ? RootCause("elections that never succeed", "groups.electionTimeout")
-        : RootCause("the first election, which falls inside the measured time", "warmup")
+        ? RootCause("elections that never succeed", .electionTimeout)
+        : RootCause("the first election, which falls inside the measured time", .warmup)
     case .detection:
-      return RootCause(
-        "the followers' wait for the election timeout", "groups.electionTimeout")
+      return RootCause("the followers' wait for the election timeout", .electionTimeout)
     case .election:
       return facts.outcome.failingElections
-        ?? RootCause("repeated rounds of the leader election", "groups.electionTimeout")
+        ?? RootCause("repeated rounds of the leader election", .electionTimeout)
     case .forcedElection:
       return facts.outcome.failingElections
         ?? RootCause(
-          "an election forced by a returning member without pre-vote", "groups.preVote")
+          "an election forced by a returning member without pre-vote", .preVote)
     case .spuriousElection:
-      let timeout = facts.outcome.duration(ofSetting: "groups.electionTimeout") ?? .max
+      let timeout = facts.outcome.duration(ofSetting: .electionTimeout) ?? .max
       return facts.outcome.repeatedElections
         ?? facts.outcome.causeOfStepDowns(areRepeated: downtime / 10 > timeout)
+    case .clientTimeout
+    where settings[.keepAlive] != nil && !facts.outcome.hasData(.keepAliveTimeouts):
+      return RootCause("the time until TCP gives up a connection to a dead or cut-off member", nil)
     case .clientTimeout:
-      let key =
-        settings["load.keepAlive"] == nil ? expired("load.timeout") : expired("load.keepAlive")
-      return key == nil && settings["load.keepAlive"] != nil
-        ? RootCause("the time until TCP gives up a connection to a dead or cut-off member", nil)
-        : RootCause("clients that wait for an unresponsive member until they time out", key)
+      return RootCause(
+        "clients that wait for an unresponsive member until they time out",
+        facts.outcome.hasData(.keepAliveTimeouts) ? .keepAlive : timeout)
     case .pinnedMember:
-      return RootCause("clients that use only one member, which cannot serve them", "load.members")
+      return RootCause("clients that use only one member, which cannot serve them", .clientMembers)
     case .unreachable:
       return RootCause(
-        "a fault that separates the clients from every member that could serve them", "faults.for")
+        "a fault that separates the clients from every member that could serve them", .faultLength)
     case .catchUp:
       guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
-        return RootCause("a member catching up on what it missed during the fault", "faults.for")
+        return RootCause("a member catching up on what it missed during the fault", .faultLength)
       }
       return RootCause("a member catching up, limited by \(queue.cause.text)", queue.cause.setting)
     case .backendBlocked:
-      return settings["steps.takes"] == nil
-        ? RootCause("a member loading its database", "groups.diskThroughput")
-        : RootCause("defragmentation, which blocks the member's backend", "steps.takes")
-    case .lostRequest:
-      return RootCause("clients that wait for requests that were lost", expired("load.timeout"))
-    default: return causeInRequests(in: facts, downtime: downtime, timeout: expired("load.timeout"))
-    }
-  }
-
-  /// Returns the cause of a stage in which a cluster works. `timeout` is the key of the clients'
-  /// timeout if that can have expired.
-  private func causeInRequests(in facts: ClientExperience, downtime: Int64, timeout: String?)
-    -> RootCause
-  {
-    let settings = facts.outcome.settings
-    switch self {
+      return settings[.stepTime] == nil
+        ? RootCause("a member loading its database", .diskThroughput)
+        : RootCause("defragmentation, which blocks the member's backend", .stepTime)
+    case .lostRequest: return RootCause("clients that wait for requests that were lost", timeout)
     case .deadServer:
       return RootCause("lookups that wait for a lost server or a stalled connection", nil)
-    case .noEndpoints:
-      return settings["federation.evictAfter"] == nil
-        ? RootCause("a service that has no endpoint left", "federation.services.endpoints")
-        : RootCause(
-          "a service without pods, which the hub has yet to move", "federation.evictAfter")
+    case .noEndpoints: return RootCause("a service that has no endpoint left", nil)
     case .deadEndpoints: return RootCause("dead endpoints that the clients still use", nil)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
-      return RootCause(
-        "the pause until the clients' next request",
-        settings["load.lease.ttl"] == nil ? nil : "load.lease.ttl")
+      return RootCause("the pause until the clients' next request", nil)
     default:
       if let error = facts.mainError, error.contains("database space exceeded") {
         return RootCause(error: error)

@@ -7,72 +7,76 @@ extension LagCause {
   /// Returns the description of this cause, with the setting that controls it.
   func cause(in outcome: Outcome) -> RootCause {
     switch self {
-    case .hubWriteLimit where outcome.settings["federation.preset"] == "fleet":
+    case .hubWriteLimit where outcome.settings[.federationPreset] == "fleet":
       RootCause("the capacity of Fleet's hub, a rate that is fitted to published figures", nil)
-    case .hubWriteLimit:
-      RootCause("the rate limit on the hub's own writes", "federation.controllers.writes")
+    case .hubWriteLimit: RootCause("the rate limit on the hub's own writes", .hubWrites)
     case .callLimit:
-      RootCause(
-        "the rate limit on the calls between the hub and a member cluster",
-        "federation.controllers.calls")
+      RootCause("the rate limit on the calls between the hub and a member cluster", .hubCalls)
     case .copyWriteLimit:
       RootCause(
         "the rate limit on the copies that an agent writes",
-        outcome.settings["federation.controllers.agentWrites"] == nil
-          ? "federation.controllers.writes" : "federation.controllers.agentWrites")
-    case .exportLimit:
-      RootCause(
-        "the rate limit on the calls that export changes", "federation.controllers.exports")
+        outcome.settings[.agentWrites] == nil
+          ? .hubWrites : .agentWrites)
+    case .exportLimit: RootCause("the rate limit on the calls that export changes", .exports)
     case .copyWorkers:
-      RootCause("an agent that waits for each write before it begins the next", "federation.preset")
+      RootCause("an agent that waits for each write before it begins the next", nil)
     case .claims:
-      RootCause("the round trip to the hub that an agent makes before it writes a copy", "rtt")
+      RootCause("the round trip to the hub that an agent makes before it writes a copy", .rtt)
     case .agentRestart:
       RootCause(
         "the restart of an agent that exited when it lost its Lease at the hub",
-        "federation.controllers.electAtHub")
-    case .debounce:
-      RootCause("the importer waiting for a pause in the changes", "federation.preset")
-    case .workers: RootCause("the hub's worker pool", "federation.controllers.workers")
-    case .batchLimit:
-      RootCause("agents committing one batch of copies at a time", "federation.batchLimit")
+        .electAtHub)
+    case .debounce: RootCause("the importer waiting for a pause in the changes", nil)
+    case .workers: RootCause("the hub's worker pool", .hubWorkers)
+    case .batchLimit: RootCause("agents committing one batch of copies at a time", .batchLimit)
     case .link:
       Bottleneck(in: outcome, waitingAtLeast: 0) {
         [.bandwidth, .window, .slowStart, .packetLoss].contains($0)
       }?.cause
         ?? QueueKind.bandwidth.cause(in: outcome)
-    case .gossip:
-      RootCause("gossip, which carries only a few updates per round", "federation.strategy")
+    case .gossip: RootCause("gossip, which carries only a few updates per round", nil)
     case .outage where outcome.faults.map(\.kind).distinct == [.partition]:
-      RootCause("the partition", "faults.for")
-    case .outage:
-      RootCause("a cluster being down or cut off", nil)
-    case .lostCommit:
+      RootCause("the partition", .faultLength)
+    case .outage where outcome.hasLostCenter:
       RootCause(
-        "an agent waiting for a commit that was lost in an election", "groups.requestTimeout")
-    case .retryBackoff:
-      RootCause("the hub's backoff after failed calls", "federation.controllers.retry.max")
-    case .reconnectBackoff:
-      RootCause("the backoff before a watch reconnects", "federation.backoff.max")
-    case .deadStream:
-      RootCause("a dead watch stream that is not yet detected", "federation.streamDeadAfter")
-    case .relist: RootCause("agents fetching full lists", "load.keys.count")
-    case .listInterval: RootCause("the interval between full lists", "federation.listEvery")
-    case .rollout: RootCause("the staged rollout", "federation.placement.soak")
+        "the outage of the \(outcome.system?.failover == .noHub ? "broker or primary" : "hub")", nil
+      )
+    case .outage: RootCause("a cluster being down or cut off", nil)
+    case .lostCommit:
+      RootCause("an agent waiting for a commit that was lost in an election", .requestTimeout)
+    case .retryBackoff: RootCause("the hub's backoff after failed calls", .retryBackoff)
+    case .reconnectBackoff: RootCause("the backoff before a watch reconnects", .watchBackoff)
+    case .deadStream: RootCause("a dead watch stream that is not yet detected", .streamDeadAfter)
+    case .relist: RootCause("agents fetching full lists", .keyCount)
+    case .listInterval: RootCause("the interval between full lists", .listEvery)
+    case .rollout: RootCause("the staged rollout", .soak)
     case .mirrorStopped:
       RootCause(
         "a mirror that has exited",
-        outcome.settings["federation.restartAfter"] == nil
-          ? "federation.strategy" : "federation.restartAfter")
+        outcome.settings[.restartAfter] == nil
+          ? nil : .restartAfter)
     case .writeRoundTrips:
       RootCause(
         "a mirror beside its source, which copies one revision per round trip",
-        "federation.mirrorBeside")
+        .mirrorBeside)
     case .retransmission:
       RootCause(
         "the retransmission of lost packets",
-        outcome.faults.contains { $0.kind == .packetLoss } ? "faults.loss" : "loss")
-    case .transit: RootCause("round trips and commits on the way", "rtt")
+        outcome.faults.contains { $0.kind == .packetLoss } ? .faultLoss : .loss)
+    case .transit:
+      RootCause(
+        "round trips and commits on the way", outcome.settings[.faultDiskDelay] == nil ? .rtt : nil)
     }
+  }
+}
+
+extension Outcome {
+  /// Whether the cluster through which all changes pass was without a leader for the longest time.
+  fileprivate var hasLostCenter: Bool {
+    let worst = runs.flatMap { $0.wholeRunRecords(.leaderless) }.max { $0.scalar < $1.scalar }
+    guard let worst, worst.scalar > 0, let name = worst.labels[.cluster] else { return false }
+    let member = clusters.first { $0.name == name }?.members.first
+    return settings[.hub].map { $0 == name }
+      ?? (member.flatMap(regionIndex(ofMember:)).map { regions[$0] } == system?.center)
   }
 }

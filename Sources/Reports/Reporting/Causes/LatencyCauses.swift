@@ -13,7 +13,7 @@ struct LatencyCauses {
     "messages that take longer than the distance explains", nil)
 
   private var phase: RunPhase { figure.phase ?? .normal }
-  private static let slowDisk: RootCause = RootCause("the slowed-down disk", "faults.extra")
+  private static let slowDisk: RootCause = RootCause("the slowed-down disk", .faultDiskDelay)
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 
   /// Returns the parts of the mean latency in the figure's region, or those of its tail.
@@ -43,7 +43,7 @@ struct LatencyCauses {
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"
       all.insert(
-        .init("trip to API server", cause, phase == .normal ? "groups.members" : nil, remote.trip),
+        .init("trip to API server", cause, phase == .normal ? .members : nil, remote.trip),
         at: 0)
     }
     guard var found = Breakdown(row, subject, all) else { return nil }
@@ -113,11 +113,14 @@ struct LatencyCauses {
     let leader = outcome.regionIndex(ofMember: split.floor.leader)
     // After a leader change, the requests of one phase have taken different paths.
     let farthest = split.leaderChanged ? outcome.roundTrips.joined().max() ?? 0 : 0
+    let own = outcome.clusters.filter { $0.name == split.cluster }.flatMap(\.members).map(
+      outcome.regionIndex)
+    let widest = min(farthest, own.flatMap { one in own.map { trip(one, $0) } }.max() ?? .max)
     switch factor {
     case .replication, .readBatch:
       let decider = split.deciders.first.flatMap { outcome.regionIndex(ofMember: $0.member) }
-      return max(split.floor.quorumRoundTrip, trip(leader, decider), farthest)
-    case .leaderTrip: return max(split.floor.leaderRoundTrip, farthest)
+      return max(split.floor.quorumRoundTrip, trip(leader, decider), widest)
+    case .leaderTrip: return max(split.floor.leaderRoundTrip, widest)
     case .clientTrip: return max(split.floor.clientRoundTrip, phase == .fault ? farthest : 0)
     default: return nil
     }
@@ -133,7 +136,7 @@ struct LatencyCauses {
     let queue = Bottleneck(
       in: outcome, waitingAtLeast: time / 10, lasting: row == .writeTail ? 500_000_000 : length / 20
     ) {
-      isFault || $0 != .slowDisk && ($0 != .packetLoss || outcome.settings["faults.loss"] == nil)
+      isFault || $0 != .slowDisk && ($0 != .packetLoss || outcome.settings[.faultLoss] == nil)
     }
     // Lost leadership outranks the queue that it causes.
     return queue.map {
@@ -142,8 +145,8 @@ struct LatencyCauses {
   }
 
   private func causeOfDelay(_ time: Int64) -> RootCause {
-    if phase == .fault, outcome.settings["faults.rtt"] != nil {
-      return RootCause("the delay that the fault adds to a link", "faults.rtt")
+    if phase == .fault, outcome.settings[.faultRTT] != nil {
+      return RootCause("the delay that the fault adds to a link", .faultRTT)
     }
     let cause = queue(explaining: time) ?? Self.unexplained
     return cause.setting == Self.slowDisk.setting ? Self.slowDisk : cause
@@ -152,41 +155,39 @@ struct LatencyCauses {
   private func cause(of factor: LatencyFactor, _ time: Int64, _ split: WhySplit) -> RootCause {
     let (settings, leader) = (outcome.settings, split.floor.leader)
     func disk(_ text: String) -> RootCause {
-      phase == .fault && settings["faults.extra"] != nil
-        ? Self.slowDisk : queue(explaining: time) ?? RootCause(text, "groups.disk")
+      phase == .fault && settings[.faultDiskDelay] != nil
+        ? Self.slowDisk : queue(explaining: time) ?? RootCause(text, phase == .normal ? .disk : nil)
     }
     switch factor {
     case .replication, .readBatch:
       let decider = split.deciders.first?.member ?? split.floor.decider
       return RootCause(
-        "the round trip for a quorum, from the leader to the member \(decider)", "groups.members"
+        "the round trip for a quorum, from the leader to the member \(decider)", .members
       )
     case .leaderTrip:
       let title = phase != .normal && split.leaderChanged ? "new leader" : "etcd leader"
       return RootCause(
-        "the round trip to the \(title), \(leader)", phase == .normal ? "groups.leader" : nil)
-    case .clientTrip where settings["federation.hub"] ?? split.cluster != split.cluster:
-      return RootCause("the round trip to the cluster that owns the objects", "federation.hub")
-    case .clientTrip:
-      return RootCause("the round trip to the nearest working member", "groups.members")
+        "the round trip to the \(title), \(leader)", phase == .normal ? .leader : nil)
+    case .clientTrip where settings[.hub] ?? split.cluster != split.cluster:
+      return RootCause("the round trip to the cluster that owns the objects", .hub)
+    case .clientTrip: return RootCause("the round trip to the nearest working member", .members)
     case .leaderDisk: return disk("the WAL fsync on the leader")
     case .followerDisk: return disk("the WAL fsync on the followers")
     case .memberDisk: return disk("the WAL fsync on the member that takes the request")
     case .noLeader: return outcome.repeatedElections ?? RootCause("the wait for a leader", nil)
     case .clientWait: return RootCause("failed attempts and retries", nil)
+    case .serving where phase != .normal:
+      return queue(explaining: time) ?? RootCause("the wait within the etcd member", nil)
     case .serving: return queue(explaining: time) ?? QueueKind.processor.cause(in: outcome)
-    case .apply where settings["load.session"] != nil:
-      return RootCause(
-        "the wait for a version that the same clients have already seen", "load.session")
+    case .apply where settings[.session] != nil:
+      return RootCause("the wait for a version that the same clients have already seen", .session)
     case .apply:
       return queue(explaining: time)
         ?? RootCause("the wait until the member has applied earlier writes", nil)
-    case .fanOut where settings["load.watch.processing"] != nil:
-      return RootCause("watchers that read events too slowly", "load.watch.processing")
+    case .fanOut where settings[.watchProcessing] != nil:
+      return RootCause("watchers that read events too slowly", .watchProcessing)
     case .fanOut:
-      return RootCause(
-        "the member's CPU, which encodes each event for every watcher",
-        "groups.processing.watchEvent")
+      return RootCause("the member's CPU, which encodes each event for every watcher", .watchEvent)
     }
   }
 }

@@ -8,8 +8,13 @@ extension MeasuredCauses {
   func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
     let region = card[.callDowntime]?.region == nil ? nil : figure.filter[.region]
     let place = region.map { " in \(outcome.withoutProvider($0))" } ?? ""
-    return time(
-      .callDowntime, "calls\(place) fail for", figure, parts: .callDowntimeBy, part: failedCalls)
+    let overlaps = counts(of: .callDowntimeOverlap, like: figure)
+    return time(.callDowntime, "calls\(place) fail for", figure, parts: .callDowntimeBy) {
+      labels, time in
+      var part = failedCalls(labels, time)
+      part?.overlap = overlaps.first { $0.labels == labels }?.count ?? 0
+      return part
+    }
   }
 
   func failedCalls(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
@@ -32,7 +37,7 @@ extension MeasuredCauses {
     var part = blocker.part(amount, service: service, in: outcome)
     guard blocker.stopsAPI else { return part }
     part.cause.brief = part.cause.text
-    let holdsLock = outcome.settings["services.\(service).replication"] == "lock"
+    let holdsLock = outcome.settings[.replication, of: service] == "lock"
     part.cause.text +=
       holdsLock
       ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
@@ -40,38 +45,30 @@ extension MeasuredCauses {
   }
 
   private func cause(of failure: CallFailure, at service: String) -> RootCause {
-    func key(_ name: String) -> String? {
-      outcome.settings["services.\(service).\(name)"].map { _ in "services.\(service).\(name)" }
-    }
+    func named(_ text: String, _ key: Setting) -> RootCause { RootCause(text, key, of: service) }
     let hasNodes = outcome.hasData(.readyCapacity)
     return switch failure {
     case .undetected:
-      RootCause(
-        "the time that the global balancer needs to notice a failed site", key("globalBalancer"))
-    case .staleDNS:
-      RootCause("cached DNS answers that point to a failed site", key("globalBalancer.ttl"))
+      named("the time that the global balancer needs to notice a failed site", .globalBalancer)
+    case .staleDNS: named("cached DNS answers that point to a failed site", .balancerTTL)
     case .noBalancer:
-      RootCause(
-        "the lack of a global balancer that would send users to another site",
-        "services.\(service).globalBalancer")
+      named("the lack of a global balancer that would send users to another site", .globalBalancer)
     case .noSite: RootCause("the lack of any running site that the users can reach", nil)
     case .unreachable where !hasNodes:
       DowntimeStage.deadEndpoints.cause(in: ClientExperience(outcome: outcome), downtime: 0)
     case .deadPod where !hasNodes:
       RootCause("a cluster in which \(service) has no endpoint left", nil)
-    case .unreachable where key("replication") != nil:
+    case .unreachable where outcome.settings[.replication, of: service] != nil:
       Blocker.primaryCutOff.part(0, service: service, in: outcome).cause
-    case .unreachable: RootCause("routing to pods in a region that is cut off", key("routing"))
-    case .deadNode:
-      RootCause("dead nodes that the load balancer still uses", "services.\(service).nodeCheck")
-    case .deadPod:
-      RootCause("dead pods that the Service \(service) still lists", nil)
+    case .unreachable: named("routing to pods in a region that is cut off", .routing)
+    case .deadNode: named("dead nodes that the load balancer still uses", .nodeCheck)
+    case .deadPod: RootCause("dead pods that the Service \(service) still lists", nil)
     case .noEndpoint: RootCause("the Service \(service) having no ready pod", nil)
     case .badVersion: RootCause("a bad version of \(service) that passes its readiness probe", nil)
     case .overload:
-      RootCause(
+      named(
         "the overload of the pods of \(service)",
-        key("endpoints") ?? key("replicas") ?? key("podRate"))
+        outcome.settings[.endpoints, of: service] == nil ? .replicas : .podRate)
     case .noLeader: RootCause("\(service) having no leader or primary", nil)
     case .timeout: RootCause("responses that take longer than the users wait", nil)
     case .lookup: RootCause("failed lookups of the name \(service)", nil)
@@ -85,6 +82,18 @@ extension MeasuredCauses {
     return time(row, "\(subject) for", figure, parts: parts) { labels, time in
       labels[.kind].flatMap(Blocker.init)?.part(time, cluster: labels[.cluster], in: outcome)
     }
+  }
+
+  /// Returns the stages of the row's figure. A setting cannot shorten that figure if the pods of
+  /// another service are missing about as long for another reason.
+  func longestMissingPods(_ figure: ScoreFigure) -> Breakdown? {
+    guard var found = missingPods(figure) else { return nil }
+    let isMatched = Scorecard.missingPods(in: outcome).contains {
+      $0.value ?? 0 > found.total - found.gain / 2
+        && missingPods($0)?.parts.contains { $0.cause == found.cause } == false
+    }
+    if isMatched, !figure.isUnrecovered { found.parts[found.main].cause.setting = nil }
+    return found
   }
 
   /// Returns the stages of the outage of pods whose length is closest to `figure`: those in their
@@ -120,23 +129,23 @@ extension MeasuredCauses {
         ($0.rawValue, $0.part(time($0.rawValue), cluster: cluster, service: service, in: outcome))
       }
     }
-    func part(_ kind: String, _ title: String, _ text: String, _ key: String? = nil) -> [Stage] {
-      [(kind, Breakdown.Part(title, text, key.map { "kubernetes.\($0)" }, time(kind)))]
+    func part(_ kind: String, _ title: String, _ text: String, _ key: Setting? = nil) -> [Stage] {
+      [(kind, Breakdown.Part(title, text, key, time(kind)))]
     }
     let all = [
       parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers),
       part("takeover", "new manager", "the wait for a new controller manager"),
       parts(.grace, .markingQueue, .taintsRestricted),
-      part("taintQueue", "taint queue", "the rate at which dead nodes are tainted", "taintEvery"),
+      part("taintQueue", "taint queue", "the rate at which dead nodes are tainted", .taintEvery),
       part("restart", "manager restart", "timers that a new controller manager starts again"),
       parts(.toleration, .podCrash),
-      part("evictionQueue", "eviction queue", "the rate limit on evictions", "calls"),
+      part("evictionQueue", "eviction queue", "the rate limit on evictions", .controllerRate),
       part(
         "nodeDeletion", "node deletion", "the wait until the cloud deletes the Node",
-        "deleteLostNodesAfter"),
+        .deleteLostNodesAfter),
       part(
         "outOfService", "out of service", "the wait for the out-of-service taint",
-        "outOfServiceAfter"),
+        .outOfServiceAfter),
       parts(
         .oldPod, .scheduler, .noRoom, .spread, .volumeZone, .pinnedRegion, .newNode, .nodeLimit,
         .volumeDetach),
@@ -146,9 +155,8 @@ extension MeasuredCauses {
       .podsMissingFor,
       "lost pods are missing for\(figure.atLeast)",
       run: figure.worstRun, all.joined().map(\.part))
-    if figure.isUnrecovered, let last = run.remainingBlockers(of: metric, labels).first {
-      found?.blame(all.joined().first { $0.kind == last[.kind] }?.part.cause)
-    }
+    let last = figure.isUnrecovered ? run.remainingBlockers(of: metric, labels).first : nil
+    found?.blame(remaining: [all.joined().first { $0.kind == last?[.kind] }?.part.cause])
     found?.recoveryStart = run.number(.podOutageStart, labels)
     return found
   }
@@ -163,13 +171,13 @@ extension MeasuredCauses {
     let stages: [Breakdown.Part] = [
       .init("detection", "the hub's health check of the lost cluster", nil, time(.detected) ?? 0),
       .init(
-        "toleration", "the hub's toleration of a cluster that is NotReady", "federation.evictAfter",
+        "toleration", "the hub's toleration of a cluster that is NotReady", .evictAfter,
         time(.evicted) ?? 0),
       .init("delivery", "delivering the change to the other clusters", nil, time(.shown) ?? 0),
       .init("pod start", "starting the new pods", nil, end),
     ]
     return Breakdown(
-      .podsMissingFor, "the federation's hub needs @ to move the pods to other clusters",
+      .podsMissingFor, "the hub's move of the pods to other clusters takes",
       run: figure.worstRun,
       Self.differences(stages, until: end))
   }
@@ -182,23 +190,23 @@ extension MeasuredCauses {
       run.histogram(.rolloutStage, filter: figure.filter.with(kind: stage))?.value(of: .max) ?? 0
     }
     let (applied, hasHub) = (
-      max(time("applied"), time("fetched")), settings["federation.placement.division"] != nil
+      max(time("applied"), time("fetched")), settings[.division] != nil
     )
     let throttled =
       run.number(.rolloutWaits, figure.filter.with(kind: Blocker.rateLimit.rawValue))
       ?? run.histogram(.rolloutThrottled, filter: figure.filter)?.value(of: .max) ?? 0
     let ready = hasHub && time("ready") > applied ? time("ready") : total
-    let wave = ["gitops.wave", "federation.placement.wave"].first { settings[$0] != nil }
+    let wave = [Setting.gitOpsWave, .hubWave].first { settings[$0] != nil }
     let isNormal = row.isNormal
     let stages: [Breakdown.Part] = [
       .init(
         "fetch", "the wait for the next poll of Git",
-        settings["gitops.webhook"] == "true" ? nil : "gitops.webhook", time("fetched")),
+        settings[.webhook] == "true" ? nil : .webhook, time("fetched")),
       wave != nil && isNormal
         ? .init("waves", "the wait for the earlier waves", wave, applied)
         : .init("delivery", "delivering the change to the last cluster", nil, applied),
       .init(
-        "rate limit", "the rate limit of the controllers", "kubernetes.calls",
+        "rate limit", "the rate limit of the controllers", .controllerRate,
         min(ready, applied &+ throttled)),
       .init(
         "pods",
@@ -206,7 +214,7 @@ extension MeasuredCauses {
         nil, ready),
       .init(
         "status", "the wait for the clusters' status at the hub",
-        isNormal ? "federation.controllers.reportEvery" : nil, total),
+        isNormal ? .reportEvery : nil, total),
     ]
     var parts = Self.differences(stages, until: total)
     // A wait for a fault to end has passed within the longest of those stages.

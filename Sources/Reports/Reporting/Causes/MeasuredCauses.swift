@@ -28,12 +28,10 @@ struct MeasuredCauses {
       card[row].flatMap { breakdown(of: row, $0) }
     }
     for found in allBreakdowns {
-      let cause = found.parts[found.main].cause
-      let isKnown = breakdowns.contains {
-        let known = $0.parts[$0.main].cause
-        return known.brief ?? known.text == cause.brief ?? cause.text
+      let words = found.cause.brief ?? found.cause.text
+      if !breakdowns.contains(where: { $0.cause.brief ?? $0.cause.text == words }) {
+        breakdowns.append(found)
       }
-      if !isKnown { breakdowns.append(found) }
     }
   }
 
@@ -49,7 +47,7 @@ struct MeasuredCauses {
     // A mean that is far below the tail does not show what the slowest requests wait for.
     let isTail = card[row]?.statistic == .p99 && row.baseline != nil
     guard let found = allBreakdowns.first(where: { $0.row == row }),
-      found.parts[found.main].cause != LatencyCauses.unexplained,
+      found.cause != LatencyCauses.unexplained,
       !isTail || found.total >= (card[row]?.value ?? 0) / 4
     else { return events.reason(for: row) }
     return Reason(found, in: outcome)
@@ -66,7 +64,7 @@ struct MeasuredCauses {
     MeasuredEvents(
       outcome: outcome, card: card,
       isDiskAtFault: outcome.faults.count + outcome.steps.count == 1
-        || breakdowns.contains { $0.parts[$0.main].cause.setting == "faults.extra" })
+        || breakdowns.contains { $0.cause.setting == .faultDiskDelay })
   }
 
   /// Returns one sentence for each cause, the most serious first. The causes of the `explained`
@@ -76,7 +74,7 @@ struct MeasuredCauses {
     let hasOutage = allBreakdowns.contains { !$0.row.isNormal && $0.row.baseline == nil }
     let (events, overloads) = (events, overloads)
     let others = breakdowns.filter {
-      $0.parts[$0.main].cause != LatencyCauses.unexplained && !explained.contains($0.row)
+      $0.cause != LatencyCauses.unexplained && !explained.contains($0.row)
         && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))
     }
     let found = others.map { $0.sentence(in: outcome) }
@@ -87,7 +85,7 @@ struct MeasuredCauses {
       + (outcome.isDisturbed ? overloads : []) + found.dropFirst(count)
   }
 
-  private func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
+  func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let latency = LatencyCauses(outcome: outcome, row: row, figure: figure)
     return switch row {
     case .callDowntime:
@@ -100,7 +98,7 @@ struct MeasuredCauses {
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil
     case .deployBlocked: blockedDeployments(row, figure, parts: .deployBlockedBy)
     case .deployPartlyBlocked: blockedDeployments(row, figure, parts: .deployPartlyBlockedBy)
-    case .podsMissingFor: missingPods(figure)
+    case .podsMissingFor: longestMissingPods(figure)
     case .rollout, .rolloutInFault: rollout(row, figure)
     case .lagMedian, .lagLongest: lag(row)
     case .writeMedian, .writeTail, .writeMedianInFault, .writeTailInFault, .writeMedianAfter:
@@ -140,8 +138,8 @@ struct MeasuredCauses {
       run: figure.worstRun, parts)
     let last = outcome.runs[figure.worstRun].remainingBlockers(of: .downtimeStage, figure.filter)
       .first { $0[.cluster] == cluster && $0[.operation] == figure.filter[.operation] }
-    found?.blame(
-      last?[.kind].flatMap(DowntimeStage.init)?.cause(in: facts, downtime: figure.value ?? 0))
+    let stage = last?[.kind].flatMap(DowntimeStage.init)
+    found?.blame(remaining: [stage?.cause(in: facts, downtime: figure.value ?? 0)])
     return found
   }
 
@@ -153,9 +151,8 @@ struct MeasuredCauses {
   ) -> Breakdown? {
     let all = counts(of: metric, like: figure).compactMap(part)
     var found = Breakdown(row, subject + figure.atLeast, all)
-    guard figure.isUnrecovered else { return found }
-    let last = outcome.runs[figure.worstRun].remainingBlockers(of: metric, figure.filter).first
-    found?.blame(last.flatMap { part($0, 0) }?.cause)
+    let last = outcome.runs[figure.worstRun].remainingBlockers(of: metric, figure.filter)
+    found?.blame(remaining: figure.isUnrecovered ? last.map { part($0, 0)?.cause } : [])
     return found
   }
 
@@ -175,7 +172,7 @@ struct MeasuredCauses {
     let cause: RootCause =
       switch kind {
       case "unreachable": RootCause("connections to API servers that are broken or refused", nil)
-      case "rejected": RootCause("API servers that have no free seats", "kubernetes.seats")
+      case "rejected": RootCause("API servers that have no free seats", .seats)
       default:
         isFull
           ? RootCause(error: "database space exceeded")
@@ -219,7 +216,7 @@ struct MeasuredCauses {
     // That requests time out is not a cause.
     guard let found = Breakdown(row, "failed requests\(place(of: figure))", unit: .count, parts)
     else { return nil }
-    return found.parts[found.main].cause.text == "timeouts" ? nil : found
+    return found.cause.text == "timeouts" ? nil : found
   }
 
   private func lag(_ row: ScoreRow) -> Breakdown? {

@@ -33,18 +33,18 @@ struct MeasuredEvents {
     }
     guard !harms.isEmpty else { return found }
     let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
-    if outcome.settings["faults.extra"] != nil {
+    if outcome.settings[.faultDiskDelay] != nil {
       if stall >= 100_000_000, isDiskAtFault, harms.contains(where: { $0.baseline == nil }) {
         found.append(
           "The slowed-down disk needs up to \(PlainNumber.duration(stall)) for one fsync "
             + "(`faults.extra`)."
         )
       }
-    } else if elections > 0, let timeout = outcome.duration(ofSetting: "groups.electionTimeout"),
+    } else if elections > 0, let timeout = outcome.duration(ofSetting: .electionTimeout),
       stall >= timeout
     {
       let disk = RootCause(
-        "The disk stalls for up to \(PlainNumber.duration(stall))", "groups.disk")
+        "The disk stalls for up to \(PlainNumber.duration(stall))", .disk)
       found.append(
         "\(disk.textWithSetting(in: outcome)), which exceeds the election timeout, and etcd "
           + "elects a new leader \(times(elections))."
@@ -59,15 +59,18 @@ struct MeasuredEvents {
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
     if row == .leasesLost {
-      let cause = RootCause("keepalives that do not get through within the TTL", "load.lease.ttl")
+      let cause = RootCause("keepalives that do not get through within the TTL", .leaseTTL)
       return Reason(cause, in: outcome)
+    }
+    if row == .lostUpdates {
+      return Reason(
+        RootCause("concurrent writes, of which only one is kept", .conflicts), in: outcome)
     }
     if row == .doubleRun, outcome.system?.failover == .on {
-      let cause = RootCause(
-        "the hub's eviction of a cluster that still runs them", "federation.evictAfter")
+      let cause = RootCause("the hub's eviction of a cluster that still runs them", .evictAfter)
       return Reason(cause, in: outcome)
     }
-    let defects = outcome.steps.compactMap { outcome.settings["steps.\($0.text).defect"] }
+    let defects = outcome.steps.compactMap { outcome.settings[.defect, of: $0.text] }
     if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
       return Reason("because the pods of the bad version never become ready")
     }
@@ -115,7 +118,7 @@ struct MeasuredEvents {
     let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
     var found: [String] = []
     for service in outcome.labelValues(.service, of: .neededReplicas) {
-      let (own, key) = (Labels(.service, service), "services.\(service).maxReplicas")
+      let (own, key) = (Labels(.service, service), Setting.maxReplicas.path(of: service))
       let needed = worst(.neededReplicas, own)
       // A limit that the pods never reach in this run would hold them back next.
       if let limit = outcome.settings[key].flatMap({ Int64($0) }), limit < needed,
@@ -157,7 +160,7 @@ struct MeasuredEvents {
       outcome.histogram(.aftermath, filter: Labels(.kind, impact.rawValue)).value(of: .max)
     }
     let isOrphaned =
-      outcome.settings["federation.placement.deletion"] == "orphan"
+      outcome.settings[.deletion] == "orphan"
       && outcome.hasData(.rolloutPods, filter: Labels(.operation, "delete"))
     // An edit that is still in place counts until the end of the run.
     let staysEdited = card[.drift]?.value.map { time in
@@ -193,10 +196,7 @@ struct MeasuredEvents {
     }
     var found: [String] = []
     if replaced > 0, replaced < stopped {
-      found.append(
-        "Only \(replaced.grouped) of the \(stopped.grouped) stopped pods are replaced, and "
-          + "the rest wait for their nodes."
-      )
+      found.append("Only \(replaced.grouped) of the \(stopped.grouped) stopped pods are replaced.")
     }
     if worst(.nodesShort) > 0, worst(.podsEvicted) > 0 {
       found.append(
@@ -246,7 +246,7 @@ struct MeasuredEvents {
     {
       return Reason(blocker.part(0, cluster: last[.cluster], in: outcome).cause, in: outcome)
     }
-    let isStuck = outcome.settings["steps.\(filter[.load] ?? "").defect"] == "unready"
+    let isStuck = outcome.settings[.defect, of: filter[.load] ?? ""] == "unready"
     let reason =
       isStuck
       ? reasons[0] : reasons.first { worst(.rolloutsUnfinished, filter.with(kind: $0.key)) > 0 }

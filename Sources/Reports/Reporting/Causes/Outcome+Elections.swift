@@ -16,7 +16,7 @@ extension Outcome {
   /// repeated elections explain that; otherwise nil.
   var failingElections: RootCause? {
     let leaderless = value(.leaderless, .value).present.max() ?? 0
-    guard leaderless / 10 > duration(ofSetting: "groups.electionTimeout") ?? .max else {
+    guard leaderless / 10 > duration(ofSetting: .electionTimeout) ?? .max else {
       return repeatedElections
     }
     return repeatedElections ?? causeInLinks("elections that never settle")
@@ -37,13 +37,13 @@ extension Outcome {
         queue.cause.setting)
     }
     return causeInLinks(elections)
-      ?? RootCause("followers timing out on a working leader", "groups.electionTimeout")
+      ?? RootCause("followers timing out on a working leader", .electionTimeout)
   }
 
   /// Returns `elections` with the round trip that is long for their timeout; nil if none is.
   private func causeInLinks(_ elections: String) -> RootCause? {
-    let key = "groups.electionTimeout"
-    if settings["faults.rtt"] != nil {
+    let key = Setting.electionTimeout
+    if settings[.faultRTT] != nil {
       return RootCause("\(elections) while the fault delays a link", key)
     }
     let trips = clusters.flatMap { cluster in

@@ -31,18 +31,17 @@ struct Reason: Equatable {
 
   /// Creates the reason that names the main part of `breakdown`.
   init(_ breakdown: Breakdown, in outcome: Outcome) {
-    let (part, total) = (breakdown.parts[breakdown.main], breakdown.total)
-    guard !breakdown.isStillBlocked, part.amount < total / 10 * 9 else {
-      self.init(part.cause, in: outcome)
+    let (cause, gain, total) = (breakdown.cause, breakdown.gain, breakdown.total)
+    guard !breakdown.isStillBlocked, gain < total / 10 * 9 else {
+      self.init(cause, in: outcome)
       return
     }
     // The parts of a latency are those of its mean, which the sentence does not give.
     let isOutage =
       breakdown.unit == .nanoseconds && breakdown.row.baseline == nil && !breakdown.row.isNormal
+    let time = PlainNumber.duration(gain, in: PlainNumber.commonScale(for: [total]))
     self.init(
-      part.cause, in: outcome, degree: part.amount >= total / 2 ? "mainly " : "partly ",
-      part: isOutage
-        ? "\(PlainNumber.duration(part.amount, in: PlainNumber.commonScale(for: [total]))) of it"
-        : nil)
+      cause, in: outcome, degree: gain >= total / 2 ? "mainly " : "partly ",
+      part: breakdown.hasLead ? "\(time) beyond the other waits" : isOutage ? "\(time) of it" : nil)
   }
 }

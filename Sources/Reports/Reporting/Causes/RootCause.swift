@@ -5,19 +5,23 @@ import FedsimResults
 struct RootCause: Equatable {
   /// A noun phrase, such as "the round trip to the leader".
   var text: String
-  /// The path of the setting as `--set` accepts it; nil if no setting controls the cause.
-  var setting: String?
+  /// The setting whose timer or limit was running, and its service if it belongs to one.
+  var setting: Setting?
+  let service: String
   /// A shorter phrase for the verdict; nil if `text` serves there too.
   var brief: String?
 
-  init(_ text: String, _ setting: String?) { (self.text, self.setting) = (text, setting) }
+  init(_ text: String, _ setting: Setting?, of service: String = "") {
+    (self.text, self.setting) = (text, setting)
+    self.service = setting?.path() == setting?.rawValue ? "" : service
+  }
 
   /// Creates the cause behind an error that etcd or its client returned.
   init(error: String) {
     if error.contains("database space exceeded") {
-      self.init("a database that has reached its quota", "groups.quota")
+      self.init("a database that has reached its quota", .quota)
     } else if error.contains("too large") || error.contains("larger than max") {
-      self.init("requests that exceed etcd's size limit", "load.valueSize")
+      self.init("requests that exceed etcd's size limit", .valueSize)
     } else if ["timed out", "deadline exceeded", "unanswered"].contains(where: error.contains) {
       self.init("timeouts", nil)
     } else {
@@ -28,27 +32,34 @@ struct RootCause: Equatable {
 
   /// Returns the setting as the scenario of `outcome` spells it; nil if that has no such key.
   func setting(in outcome: Outcome) -> String? {
+    if isUpToProvider(in: outcome) { return nil }
+    // A kubelet renews its Lease every 10 s, so such a short grace period leaves little to gain.
+    if setting == .nodeGrace, outcome.duration(ofSetting: .nodeGrace) ?? .max < 30_000_000_000 {
+      return nil
+    }
     // The clusters of a federation are usually declared with `perRegion`, which excludes this key.
-    if setting == "groups.members", outcome.hasFederation, !outcome.hasData(.nodesTotal) {
+    if setting == .members, outcome.hasFederation, !outcome.hasData(.nodesTotal) {
       return nil
     }
     // Without an index, this key would change only the faults that have it.
-    if setting == "faults.for", let index = outcome.indexOfOnlyPartition {
+    if setting == .faultLength, let index = outcome.indexOfOnlyPartition {
       return "faults.\(index).for"
     }
+    guard let path = setting?.path(of: service) else { return nil }
     // Services can be declared at the top level or in the federation.
-    if let setting, setting.hasPrefix("services."), outcome.settings["federation.services"] != nil {
-      return "federation.\(setting)"
+    if path.hasPrefix("services."), outcome.settings[.federatedServices] != nil {
+      return "federation.\(path)"
     }
-    if let setting, setting.hasPrefix("federation.services."),
-      outcome.settings["federation.services"] == nil
-    {
-      return String(setting.trimmingPrefix("federation."))
-    }
-    guard let setting, outcome.hasData(.nodesTotal) else { return setting }
-    if setting.hasPrefix("load.") { return setting == "load.connection" ? setting : nil }
-    return setting == "groups.members"
-      ? "kubernetes.controlPlane" : setting.replacing("groups.", with: "kubernetes.etcd.")
+    guard outcome.hasData(.nodesTotal) else { return path }
+    if path.hasPrefix("load.") { return [.connection, .ignoreTTL].contains(setting) ? path : nil }
+    return setting == .members
+      ? "kubernetes.controlPlane" : path.replacing(/^groups\./, with: "kubernetes.etcd.")
+  }
+
+  private func isUpToProvider(in outcome: Outcome) -> Bool {
+    guard let setting, outcome.settings[.isManaged] ?? "false" != "false" else { return false }
+    return [.nodeGrace, .taintEvery, .controllerRate, .seats].contains(setting)
+      || setting.rawValue.hasPrefix("groups.") && setting != .members
   }
 
   /// Returns the text followed by the setting, with its value if the outcome has one. A duration is
@@ -61,12 +72,15 @@ struct RootCause: Equatable {
   }
 
   private func settingWithValue(in outcome: Outcome, scale: Quantity.Scale?) -> String? {
-    guard let key = setting(in: outcome) else { return nil }
-    guard var value = outcome.settings[key] ?? setting.flatMap({ outcome.settings[$0] }),
-      !value.isEmpty
-    else { return "`\(key)`" }
+    if isUpToProvider(in: outcome), outcome.settings[.isManaged] == "true" {
+      return "the provider sets this"
+    }
+    guard let setting, let key = self.setting(in: outcome) else { return nil }
+    guard var value = outcome.settings[setting, of: service], !value.isEmpty else {
+      return "`\(key)`"
+    }
     if value == "0ns" { value = "0s" }
-    if let scale, let time = outcome.duration(ofSetting: key) {
+    if let scale, let time = outcome.duration(ofSetting: setting, of: service) {
       guard time >= scale.size / 10 else { return "`\(key)`" }
       value = PlainNumber.duration(time, in: scale)
     }
@@ -85,8 +99,8 @@ extension Outcome {
   }
 
   /// Returns a setting in nanoseconds; nil if it is absent or is not a duration.
-  func duration(ofSetting key: String) -> Int64? {
-    guard let text = settings[key], let time = ParsedQuantity(text), time.isDuration,
+  func duration(ofSetting key: Setting, of service: String = "") -> Int64? {
+    guard let text = settings[key, of: service], let time = ParsedQuantity(text), time.isDuration,
       time.value < 1e18
     else { return nil }
     return Int64(time.value.rounded())

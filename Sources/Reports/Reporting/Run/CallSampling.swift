@@ -52,7 +52,7 @@ struct CallSampling {
 
   /// The warning that chance decides whether a fault hits any kept connection, or none.
   private var fewConnections: [String] {
-    guard outcomes.contains(where: { $0.settings["load.connectionCount.tooFew"] != nil }) else {
+    guard outcomes.contains(where: { $0.settings[.tooFewConnections] != nil }) else {
       return []
     }
     return [

@@ -93,14 +93,14 @@ struct Headline {
   /// A clause on how the users connect, on which their downtime depends; empty if they have none.
   var clients: [String] {
     guard table.harms.contains(where: { $0 == .callDowntime || $0 == .callsFailed }),
-      let kind = outcomes.common({ $0.settings["load.connection"] }) ?? nil
+      let kind = outcomes.common({ $0.settings[.connection] }) ?? nil
     else { return [] }
     let habits = [
       "new": "open a new connection for each call", "pool": "keep a pool of HTTP/1.1 connections",
       "http2": "keep HTTP/2 connections without pings",
       "http2Pings": "keep HTTP/2 connections with pings",
     ]
-    let isProxied = outcomes.allSatisfy { $0.settings["load.connection.endsAt"] != nil }
+    let isProxied = outcomes.allSatisfy { $0.settings[.connectionsEndAt] != nil }
     return habits[kind].map { ["users \($0)\(isProxied ? ", which end at the proxy" : "")"] } ?? []
   }
 

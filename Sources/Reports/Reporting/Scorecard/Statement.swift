@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 
 /// Words the figures of one design, each with its scope: the share of the calls or pods, and the
 /// region, cluster or service.
@@ -94,7 +95,7 @@ struct Statement {
   /// Returns whether the clause about `other` speaks of every region, and so of `outage` too.
   private func isCovered(_ outage: CallOutage, by other: CallOutage) -> Bool {
     place(of: other) == Self.everywhere && isAlike(outage, other)
-      && load(of: outage) == load(of: other) && region(of: outage) != region(of: other)
+      && hasSameUsers(outage, other) && region(of: outage) != region(of: other)
   }
 
   /// An outage that the clause about `main` covers gets only its cause, unless it is the longest.
@@ -169,12 +170,24 @@ struct Statement {
     } && one.downtime.isUnrecovered == other.downtime.isUnrecovered
   }
 
+  private func hasSameUsers(_ one: CallOutage, _ other: CallOutage) -> Bool {
+    let services = [one, other].map {
+      outcome.settings[.calledService, of: $0.downtime.filter[.load] ?? ""]
+    }
+    return services == [nil, nil] ? load(of: one) == load(of: other) : services[0] == services[1]
+  }
+
   /// Returns the words for the load of `outage`; empty if all loads of its region fare alike.
   private func load(of outage: CallOutage) -> String {
     let own = outage.downtime.filter
-    if let service = outcome.settings["load.\(own[.load] ?? "").service"] {
-      return " of \(service)"
-    }
+    let isNamed = outcome.settings[.calledService, of: own[.load] ?? ""] != nil
+    let cause = isNamed ? reason(for: outage)?.cause : nil
+    let services = card.callOutages.filter {
+      isNamed && region(of: $0) == region(of: outage) && isAlike($0, outage)
+        && reason(for: $0)?.cause == cause
+    }.compactMap { outcome.settings[.calledService, of: $0.downtime.filter[.load] ?? ""] }.distinct
+    if services.count > 4 { return " of \(services[0]) and \(services.count - 1) other services" }
+    if !services.isEmpty { return " of \(services.listed)" }
     let all = outcome.runs[0].wholeRunRecords(.callDowntime).count {
       $0.labels[.region] == own[.region]
     }
@@ -189,7 +202,7 @@ struct Statement {
     guard all.count > 1, let region = outage.downtime.filter[.region].map(shortName) else {
       return ""
     }
-    let alike = card.callOutages.filter { isAlike($0, outage) && load(of: $0) == load(of: outage) }
+    let alike = card.callOutages.filter { isAlike($0, outage) && hasSameUsers($0, outage) }
     if alike.map(self.region).distinct.count == all.count { return Self.everywhere }
     guard let count = card[.regionsDown]?.value, count > 1, outage == card.longestCallOutage,
       outage == card.mainCallOutage
@@ -202,7 +215,7 @@ struct Statement {
     switch row {
     case .podsMissingFor, .podsDown:
       scope.owner = figure.filter[.service]
-      scope.isOnlyPod = scope.owner.map { outcome.settings["services.\($0).replicas"] } == "1"
+      scope.isOnlyPod = scope.owner.map { outcome.settings[.replicas, of: $0] } == "1"
       scope.share =
         card[.podsDown]?.filter[.service] == scope.owner
         ? card[.podsDown]?.value.map(PlainNumber.share) : nil
@@ -222,7 +235,7 @@ struct Statement {
   }
 
   private func name(ofCluster cluster: String) -> String {
-    outcome.settings["federation.hub"] == cluster && outcome.system?.failover != .noHub
+    outcome.settings[.hub] == cluster && outcome.system?.failover != .noHub
       ? "the hub" : "the cluster \(cluster)"
   }
 }

@@ -103,8 +103,8 @@ extension TopologyReport {
       let found = MeasuredCauses(impact.outcome, Scorecard(impact.outcome)).breakdowns.first(
         where: { $0.row == .apiDowntime })
     else { return nil }
-    let cause = found.parts[found.main].cause
-    return cause.setting == "load.timeout"
+    let cause = found.cause
+    return cause.setting == .clientTimeout
       ? "spent waiting for the clients' \(durationText(request.clientTimeout.nanoseconds)) timeout "
         + "(--client-timeout)"
       : "caused by \(cause.textWithSetting(in: impact.outcome))"

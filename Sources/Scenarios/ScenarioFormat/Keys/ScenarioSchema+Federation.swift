@@ -38,7 +38,11 @@ extension ScenarioSchema {
           + "full lists from each other. With `gossip`, they forward changes to random peers. "
           + "`naiveMirror` behaves like etcdctl make-mirror. With `hubPull` and `hubPush`, a hub "
           + "owns all objects, which agents in the member clusters pull or the hub pushes. `none` "
-          + "turns replication off."),
+          + "turns replication off."
+      )
+      .tuned(
+        "peerWatch", for: .lag, as: "clusters that watch each other directly",
+        risk: "Each cluster then needs access to all others."),
       Key.manual(
         "preset", .choice(FederationPreset.allCases.map(\.rawValue)),
         "A federation system, such as Karmada, whose defaults apply to the keys that are not set. "
@@ -66,7 +70,14 @@ extension ScenarioSchema {
         fallback: defaultTextUnlessPreset(),
         flag: "\(placementPolicy).clusterTolerations[].tolerationSeconds",
         "The time from when the hub marks a member cluster NotReady until it moves the cluster's "
-          + "workloads to other clusters. Requires `health`."),
+          + "workloads to other clusters. Requires `health`."
+      )
+      .tuned(
+        "30s", times: 0.1, for: .calls, .pods, as: "the hub's delay before a failover",
+        risk: "A short partition then runs pods in two clusters."
+      )
+      .tuned(
+        "never", as: "a hub that moves no pods", risk: "A lost cluster's pods then stay missing."),
       Key.stored(
         "failbackAfter", \.health.failbackAfter, .either(.duration(.wait), or: "never"),
         fallback: defaultTextUnlessPreset(),
@@ -84,7 +95,11 @@ extension ScenarioSchema {
         "Lets every cluster write every object, and sets how concurrent updates are resolved. "
           + "`lastWriter` keeps the update with the latest timestamp, `fieldMerge` does so for "
           + "each field, and `keepBoth` keeps all versions until the next write. It cannot be used "
-          + "with a hub."),
+          + "with a hub."
+      )
+      .tuned(
+        "keepBoth", as: "keeping both versions of a conflict",
+        risk: "Readers then have to merge them."),
       Key.manual(
         "clocksAhead", .perCluster(.duration(.instant)), fallback: "all clocks are correct",
         "How far each cluster's clock is ahead of true time. Clocks timestamp service exports, "
@@ -105,29 +120,54 @@ extension ScenarioSchema {
           + "endpoints, and `locality` the nearest such region. `localFirst` uses local endpoints "
           + "if there are any, and otherwise all remote ones. `all` uses all endpoints equally. "
           + "`ambassador` models a proxy with outlier detection, which calls the nearest cluster, "
-          + "tries another after 1 s, and ejects one after five consecutive failures."),
+          + "tries another after 1 s, and ejects one after five consecutive failures."
+      )
+      .tuned("ambassador", for: .calls, as: "a proxy with retries and outlier detection")
+      .tuned("all", for: .calls, as: "calls to the endpoints of all clusters")
+      .tuned(
+        "nearest", for: .calls, .callLatency, as: "calls to the nearest cluster with endpoints"),
       Key.stored(
         "staleEndpoints", \.staleEndpoints, .choice(), fallback: defaultTextUnlessPreset(),
         "What happens to the service endpoints of an unreachable cluster. `keep` leaves them in "
           + "use, `withdraw` removes them unless the service has no others, and `withdrawAll` "
-          + "always removes them."),
+          + "always removes them."
+      )
+      .tuned(
+        "withdraw", as: "the health check of remote endpoints",
+        risk: "A short partition then removes healthy endpoints."
+      )
+      .tuned(
+        "withdraw", as: "the health check and the keepalive of remote endpoints",
+        with: "federation.streamDeadAfter=10s",
+        risk: "A short partition then removes healthy endpoints."
+      )
+      .tuned(
+        "keep", as: "keeping the endpoints of an unreachable cluster",
+        risk: "Calls then go on to a cluster that is really lost."),
       Key.stored(
         "nameTTL", \.nameTTL, .duration(.instant), fallback: defaultTextUnlessPreset(),
         "The DNS TTL: how long clients cache the addresses of a service. It applies to headless "
           + "services, to services with `routes`, and to all services for clients in a region "
-          + "without a cluster."),
+          + "without a cluster."
+      )
+      .tuned(
+        "5s", times: 0.1, as: "the TTL of the DNS records", risk: "It needs more DNS queries."),
       Key.manual(
         "backoff", .object(backoff),
         fallback: defaultTextUnlessPreset(defaultFederation.watches.backoff),
         "The exponential backoff before a broken watch on another cluster is reopened."),
       Key.stored(
         "batchLimit", \.watches.batchLimit, .integer(1...10_000), flag: "etcd --max-txn-ops",
-        "The maximum number of replicated changes that a cluster writes in one etcd transaction."),
+        "The maximum number of replicated changes that a cluster writes in one etcd transaction."
+      )
+      .tuned("1024", times: 10),
       Key.stored(
         "streamDeadAfter", \.watches.streamDeadAfter, .duration(.wait),
         fallback: defaultTextUnlessPreset(),
         "The time after which an unresponsive watch on another cluster is considered broken: the "
-          + "keepalive interval plus the keepalive timeout."),
+          + "keepalive interval plus the keepalive timeout."
+      )
+      .tuned("10s", times: 0.25, as: "the watch's keepalive"),
       Key.stored(
         "bookmarkEvery", \.watches.bookmarkEvery, .duration(.wait),
         "The interval between bookmark events on an idle watch between clusters."),
@@ -143,15 +183,21 @@ extension ScenarioSchema {
       Key.stored(
         "listEvery", \.watches.listEvery, .duration(.wait), fallback: defaultTextUnlessPreset(),
         "The minimum interval between two full lists that a cluster fetches from another. It "
-          + "applies to `snapshotDiff`."),
+          + "applies to `snapshotDiff`."
+      )
+      .tuned("1s", times: 0.1, as: "the interval between lists", risk: moreAPILoad),
       Key.manual(
         "mirrorBeside", .choice(["destination", "source"]), default: "destination",
         "The cluster beside which make-mirror runs. Beside the source, it copies one revision per "
-          + "round trip, and exits when a write gets no response. It applies to `naiveMirror`."),
+          + "round trip, and exits when a write gets no response. It applies to `naiveMirror`."
+      )
+      .tuned("destination", as: "make-mirror beside its destination"),
       Key.manual(
         "restartAfter", .either([.duration(.wait), .choice(["never"])]), default: "never",
         "The time after which a make-mirror that has exited is started again. It then copies all "
-          + "keys, but leaves those that were deleted meanwhile. It applies to `naiveMirror`."),
+          + "keys, but leaves those that were deleted meanwhile. It applies to `naiveMirror`."
+      )
+      .tuned("5s", times: 0.1, as: "a supervisor that restarts make-mirror"),
     ],
     resolvedOrder: [
       "preset", "strategy", "hub", "placement", "controllers", "health", "evictAfter",
@@ -187,26 +233,37 @@ extension ScenarioSchema {
       Key.stored(
         "workers", \.workers, .integer(1...10_000), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --concurrent-work-syncs",
-        "The number of objects that each controller reconciles concurrently. Requires a hub."),
+        "The number of objects that each controller reconciles concurrently. Requires a hub."
+      )
+      .tuned("50", times: 10, for: .lag, as: "the number of the hub's workers", risk: moreAPILoad),
       Key.stored(
         "calls", \.limit, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --cluster-api-qps", resolvedName: "callsPerSecond",
-        "The rate limit on API requests between the hub and each member cluster."),
+        "The rate limit on API requests between the hub and each member cluster."
+      )
+      .tuned("500/s", for: .lag, as: "the rate limit on calls between clusters", risk: moreAPILoad),
       Key.stored(
         "writes", \.ownWrites, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --kube-api-qps", resolvedName: "writesPerSecond",
         "The rate limit on writes by controllers to their own cluster. All controllers of a hub "
-          + "share one limit, and each agent that writes copies has its own (see `agentWrites`)."),
+          + "share one limit, and each agent that writes copies has its own (see `agentWrites`)."
+      )
+      .tuned(
+        "500/s", for: .lag, as: "the rate limit on the controllers' writes", risk: moreAPILoad),
       Key.manual(
         "agentWrites", .either([.rate, .choice(["unlimited"])]), fallback: "the value of `writes`",
         flag: "karmada-agent --cluster-api-qps",
         "The rate limit on each agent's calls to its own cluster, if it differs from the hub's. It "
-          + "applies to `hubPull`."),
+          + "applies to `hubPull`."
+      )
+      .tuned("500/s", as: "the rate limit of each agent", risk: moreAPILoad),
       Key.stored(
         "exports", \.exports, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         resolvedName: "exportsPerSecond",
         "The rate limit on the calls that take changes from one cluster to another, in a "
-          + "federation without a hub. A preset's card says how many calls a change takes."),
+          + "federation without a hub. A preset's card says how many calls a change takes."
+      )
+      .tuned("500/s", for: .lag, as: "the exporter's client rate limit", risk: moreAPILoad),
       Key.manual(
         "retry", .object(retry), fallback: defaultTextUnlessPreset(defaultRetry),
         "The exponential backoff before a controller retries a failed request. Requires a hub."),
@@ -214,13 +271,17 @@ extension ScenarioSchema {
         "reportEvery", \.reportEvery, .optional(.duration(.wait), nilAs: "at once"),
         fallback: defaultTextUnlessPreset("status is reported immediately"),
         "The interval at which agents poll for status changes to report to the hub, plus up to 90% "
-          + "jitter. It applies to `hubPull`."),
+          + "jitter. It applies to `hubPull`."
+      )
+      .tuned("1s", as: "the interval between the agents' reports", risk: moreAPILoad),
       Key.stored(
         "electAtHub", \.electsAtHub, .boolean, fallback: defaultTextUnlessPreset(),
         flag: "karmada-agent --leader-elect",
         "Whether each agent keeps its leader election Lease at the hub. It then exits 10 to 12 s "
           + "after it loses the hub, and restarts with the kubelet's backoff. It applies to "
-          + "`hubPull`."),
+          + "`hubPull`."
+      )
+      .tuned("false", as: "agents without leader election"),
       Key.stored(
         "resetBackoffOnReconnect", \.retry.resetsOnReconnect, .boolean,
         fallback: defaultTextUnlessPreset(),
@@ -249,7 +310,9 @@ extension ScenarioSchema {
       SchemaField(
         "max", .duration(.wait),
         fallback: defaultTextUnlessPreset(defaultFederation.watches.backoff.upperBound),
-        "The maximum delay between attempts to reopen a broken watch."),
+        "The maximum delay between attempts to reopen a broken watch."
+      )
+      .tuned("5s", times: 0.1, as: "the watch's longest backoff", risk: moreAPILoad),
     ])
 
   private static let defaultRetry =
@@ -266,7 +329,9 @@ extension ScenarioSchema {
       SchemaField(
         "max", .duration(.wait), fallback: defaultTextUnlessPreset(defaultRetry.upperBound),
         flag: "karmada-controller-manager --rate-limiter-max-delay",
-        "The maximum delay between a controller's retries of a failed request."),
+        "The maximum delay between a controller's retries of a failed request."
+      )
+      .tuned("5s", as: "the longest backoff after a failed call", risk: moreAPILoad),
     ])
 }
 

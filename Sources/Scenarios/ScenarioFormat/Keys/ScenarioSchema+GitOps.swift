@@ -30,7 +30,9 @@ extension ScenarioSchema {
         "The management cluster, in which Argo CD runs."),
       Key.stored(
         "perCluster", \.settings.isPerCluster, .boolean,
-        "Whether each cluster runs an Argo CD of its own, in place of a management cluster."),
+        "Whether each cluster runs an Argo CD of its own, in place of a management cluster."
+      )
+      .tuned("true", for: .deployments, as: "an Argo CD in each cluster"),
       Key.stored(
         "interval", \.settings.interval, .optional(.duration(.between("1s", "24h"))),
         fallback: "\"2m\" for Argo CD, and \"1m\" for Flux",
@@ -39,7 +41,9 @@ extension ScenarioSchema {
       Key.stored(
         "webhook", \.settings.hasWebhook, .boolean,
         "Whether Git announces each commit. A controller that misses this finds the commit at its "
-          + "next poll."),
+          + "next poll."
+      )
+      .tuned("true", for: .deployments, as: "a webhook from the Git server"),
       Key.stored(
         "selfHeal", \.settings.selfHeals, .boolean,
         flag: "Argo CD Application spec.syncPolicy.automated.selfHeal",
@@ -49,12 +53,25 @@ extension ScenarioSchema {
         "wave", \.settings.wave, .optional(.integer(1...64)), fallback: "all clusters at once",
         flag: "Argo CD ApplicationSet spec.strategy.rollingSync, or the stages of a pipeline",
         "The number of clusters that get a commit at a time, in the order of `kubernetes`. The "
-          + "next ones wait until those are healthy. Under a central Argo CD, they can overtake."),
+          + "next ones wait until those are healthy. Under a central Argo CD, they can overtake."
+      )
+      .tuned(
+        "1", for: .badVersions, as: "a rollout to one cluster at a time",
+        risk: "Rollouts take longer."
+      )
+      .tuned(
+        "1", for: .badVersions,
+        as: "an Argo CD in each cluster, and a pipeline that promotes each version",
+        with: "gitops.perCluster=true", risk: "Rollouts take longer."),
       Key.stored(
         "skipAfter", \.settings.skipAfter, .optional(.duration(.between("0s", "24h"))),
         fallback: "never",
         "The time after which the pipeline of `wave` skips a cluster that cannot deploy. It "
-          + "applies to Flux and to `perCluster`."),
+          + "applies to Flux and to `perCluster`."
+      )
+      .tuned(
+        "1m", for: .deployments, as: "a pipeline that skips a cluster which it cannot reach",
+        risk: "The later clusters then get a version that was not tried."),
       Key.stored(
         "workers", \.settings.workers, .integer(1...1_000),
         flag: "argocd-application-controller --operation-processors, or kustomize-controller "
@@ -65,7 +82,9 @@ extension ScenarioSchema {
         "wait", \.settings.healthTimeout, .optional(.duration(.between("30s", "10m"))),
         fallback: "no health checks", flag: "Flux Kustomization spec.wait and spec.timeout",
         "The longest time for which a worker of Flux waits for a Deployment to become healthy. "
-          + "With it, each Deployment has a Kustomization of its own."),
+          + "With it, each Deployment has a Kustomization of its own."
+      )
+      .tuned("30s"),
       Key.stored(
         "applyInterval", \.settings.applyInterval, .duration(.between("10s", "1000h")),
         flag: "Flux Kustomization spec.interval",

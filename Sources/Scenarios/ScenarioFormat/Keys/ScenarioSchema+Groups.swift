@@ -95,12 +95,17 @@ extension ScenarioSchema {
         "The minimum time without a message from the leader before a follower starts an election. "
           + "It is rounded down to a multiple of `heartbeat`. The federation presets for Consul "
           + "change the default to 11s, and the one for Nomad to 2.2s, which is 2.2s times "
-          + "`raft_multiplier`. That does not change the default of `requestTimeout`."),
+          + "`raft_multiplier`. That does not change the default of `requestTimeout`."
+      )
+      .tuned("1s", "500ms", for: .api, risk: "A slow disk or link then causes elections.")
+      .tuned("5s", times: 4, for: .api, risk: "A dead leader is then replaced later."),
       Key.stored(
         "preVote", \.preVote, .boolean, fallback: "{default}, or false for etcd 3.4",
         flag: "etcd --pre-vote",
         "Whether a member checks that it could win an election before it increments its term (Raft "
-          + "pre-vote)."),
+          + "pre-vote)."
+      )
+      .tuned("true", for: .api),
       Key.stored(
         "readRetryReusesContext", \.readRetryReusesContext, .boolean,
         fallback: "true for etcd releases before 3.4.42, 3.5.28 and 3.6.9, otherwise false",
@@ -116,11 +121,17 @@ extension ScenarioSchema {
         fallback: quoted(MemberPlan.defaults.disk.name),
         "The latency of a WAL fsync: a profile from `fedsim list disks`, a fixed duration, or a "
           + "list of [cumulative probability, duration] points. An object maps regions, or "
-          + "\"default\", to any of these."),
+          + "\"default\", to any of these."
+      )
+      .tuned(
+        "local-nvme", for: .latency, .api, as: "a local NVMe disk for etcd",
+        risk: "A local disk is lost with its machine."),
       Key.manual(
         "diskThroughput", .bandwidth, fallback: defaultThroughput,
         "The write throughput of each member's disk, which the WAL, the backend database and "
-          + "snapshots share."),
+          + "snapshots share."
+      )
+      .tuned("1GB/s", for: .latency, as: "the provisioned throughput of etcd's volume"),
       Key.manual(
         "dedicatedWalDisk", .boolean, fallback: "\(MemberPlan.defaults.hasLogDisk)",
         flag: "etcd --wal-dir", formerly: ["logDisk"],
@@ -160,7 +171,9 @@ extension ScenarioSchema {
       Key.stored(
         "quota", \.quota, .size(1...1_000_000_000_000), flag: "etcd --quota-backend-bytes",
         "The size of a member's backend database above which the cluster raises the NOSPACE alarm "
-          + "and rejects writes."),
+          + "and rejects writes."
+      )
+      .tuned("8GiB"),
       Key.stored(
         "requestTimeout", \.requestTimeout, .duration(.wait),
         fallback: "\(EtcdTiming.baseRequestTimeout.text) plus twice the election timeout",

@@ -112,21 +112,33 @@ extension ScenarioSchema {
       "The number of pods on each worker at the start, besides those of `services`."),
     Key.stored(
       "maxPods", \.settings.maxPods, .integer(1...1_000), flag: "kubelet --max-pods",
-      "The number of pods that a node has room for. All pods count as equally large."),
+      "The number of pods that a node has room for. All pods count as equally large."
+    )
+    .tuned(
+      "250", times: 2, as: "nodes with room for twice as many pods",
+      risk: "The spare room costs money."),
     Key.manual(
       "autoscaler", .either([.boolean, .object(autoscalerKeys.object)]), fallback: "false",
       "Whether Cluster Autoscaler adds nodes for Pending pods, or an object with its settings. It "
-        + "stops while more than 45% of the nodes, and more than three, are not ready."),
+        + "stops while more than 45% of the nodes, and more than three, are not ready."
+    )
+    .tuned("true", for: .pods, as: "Cluster Autoscaler"),
     Key.stored(
       "deleteLostNodesAfter", \.settings.deletesLostNodesAfter,
       .either(.duration(.instant), or: "never"),
       "The time without power after which the cloud reports a machine as deleted. Its Node is then "
-        + "deleted once it is not ready, and its pods about a minute later."),
+        + "deleted once it is not ready, and its pods about a minute later."
+    )
+    .tuned("30s", as: "the automatic deletion of dead machines"),
     Key.stored(
       "outOfServiceAfter", \.settings.outOfServiceAfter, .either(.duration(.instant), or: "never"),
       flag: "the Node taint node.kubernetes.io/out-of-service",
       "The time without power after which a node that is not ready gets the out-of-service taint. "
-        + "Its pods are then deleted within 20 s, and their volumes are detached without a wait."),
+        + "Its pods are then deleted within 20 s, and their volumes are detached without a wait."
+    )
+    .tuned(
+      "30s", for: .pods, .deployments,
+      risk: "A node that is tainted while it still runs can corrupt its volumes."),
     Key.stored(
       "podsOnControlPlane", \.settings.hasPodsOnControlPlane, .boolean,
       fallback: "{default}, but true for k3s, RKE2 and OpenShift without workers",
@@ -146,7 +158,10 @@ extension ScenarioSchema {
     Key.stored(
       "toleration", \.settings.toleration, .duration(.instant),
       flag: "kube-apiserver --default-unreachable-toleration-seconds",
-      "The time for which pods stay on a node that has been tainted as unreachable."),
+      "The time for which pods stay on a node that has been tainted as unreachable."
+    )
+    .tuned("30s", times: 0.1, for: .pods, risk: earlyEviction)
+    .tuned("1h", for: .healthyNodes, risk: "The pods of dead nodes are then replaced later."),
     Key.stored(
       "kubeletCalls", \.settings.kubeletCallLimit, .rate,
       fallback: "{default}, or \"5/s\" before 1.27", flag: "kubelet kubeAPIQPS",
@@ -171,11 +186,16 @@ extension ScenarioSchema {
       "nodeGrace", \.settings.nodeGrace, .duration(.between("1s", "24h")),
       fallback: "{default}, or \"40s\" before 1.32",
       flag: "kube-controller-manager --node-monitor-grace-period",
-      "The time without a heartbeat after which a node and its pods are marked as not ready."),
+      "The time without a heartbeat after which a node and its pods are marked as not ready."
+    )
+    .tuned("20s", risk: "A slow control plane then marks healthy nodes NotReady.")
+    .tuned("2m", times: 3, for: .healthyNodes, risk: "Dead nodes are then noticed later."),
     Key.stored(
       "taintEvery", \.settings.taintInterval, .duration(.wait),
       flag: "the inverse of kube-controller-manager --node-eviction-rate",
-      "The time between two nodes of one zone being tainted for eviction."),
+      "The time between two nodes of one zone being tainted for eviction."
+    )
+    .tuned("1s", times: 0.1, risk: earlyEviction),
     Key.stored(
       "largeZoneAbove", \.settings.largeZoneThreshold, .integer(0...1_000_000),
       flag: "kube-controller-manager --large-cluster-size-threshold",
@@ -184,7 +204,9 @@ extension ScenarioSchema {
     Key.stored(
       "calls", \.settings.callLimit, .rate, fallback: "\"20/s\"",
       flag: "kube-controller-manager --kube-api-qps",
-      "The rate limit of each controller. Its burst is 1.5 times the calls per second."),
+      "The rate limit of each controller. Its burst is 1.5 times the calls per second."
+    )
+    .tuned("100/s", times: 5, for: .deployments, risk: moreAPILoad),
     Key.nested(
       "election", \.settings.election, electionKeys,
       "The timers with which the controller manager and the scheduler elect their leaders."),
@@ -209,22 +231,28 @@ extension ScenarioSchema {
       "etcdServers", \.etcdServers, .choice(), flag: "kube-apiserver --etcd-servers",
       "Whether an API server uses only its `local` etcd member, as under kubeadm, or `all` members "
         + "in turn."
-    ),
+    )
+    .tuned("all", for: .api, .healthyNodes, risk: "Some requests then go to a distant member."),
     Key.stored(
       "connectionTimeout", \.settings.connectionTimeout, .duration(.between("5s", "24h")),
       fallback: "{default}, or \"930s\" before 1.20",
       flag: "HTTP2_READ_IDLE_TIMEOUT_SECONDS plus HTTP2_PING_TIMEOUT_SECONDS",
-      "The time after which a kubelet or manager leaves an API server that sends nothing."),
+      "The time after which a kubelet or manager leaves an API server that sends nothing."
+    )
+    .tuned("15s", for: .healthyNodes),
     Key.stored(
       "seats", \.settings.seats, .integer(1...1_000_000),
       flag: "kube-apiserver --max-requests-inflight plus --max-mutating-requests-inflight",
       "The number of requests that each API server executes at once, which its priority levels "
         + "share."
-    ),
+    )
+    .tuned("2400", times: 4, risk: "The API servers then need more memory."),
     Key.stored(
       "probes", \.settings.hasProbes, .boolean,
       "Whether API servers have kubeadm's probes, which read from etcd. A server that fails them "
-        + "gets no new connections, and under kubeadm is killed after 80 s."),
+        + "gets no new connections, and under kubeadm is killed after 80 s."
+    )
+    .tuned("true", for: .healthyNodes, as: "the API server's readiness probe"),
   ]
 
   static let autoscalerKeys: KeyTable<KubernetesSettings.Autoscaling> = KeyTable(
@@ -236,11 +264,17 @@ extension ScenarioSchema {
         flag: "cluster-autoscaler --scan-interval", "The time between two scans for Pending pods."),
       Key.stored(
         "nodeStart", \.nodeStart, .duration(.between("0s", "14m")),
-        "The time from ordering a machine until its kubelet starts."),
+        "The time from ordering a machine until its kubelet starts."
+      )
+      .tuned(
+        "30s", as: "nodes that start sooner, as from a warm pool",
+        risk: "Stopped machines cost money too."),
       Key.stored(
         "maxNodesPerZone", \.maxNodesPerZone, .optional(.integer(1...20_000)),
         fallback: "twice the zone's initial workers",
-        "The number of workers to which the autoscaler can grow each zone."),
+        "The number of workers to which the autoscaler can grow each zone."
+      )
+      .tuned("100", as: "the maximum size of each node group"),
     ])
 
   static let electionKeys: KeyTable<KubernetesSettings.Election> = KeyTable(

@@ -51,7 +51,10 @@ extension ScenarioSchema {
         "How clients choose an etcd member. `nearest` uses the nearest member that responds. "
           + "`roundRobin` rotates over all members that respond, as clientv3 does. `nearestOnly` "
           + "uses the nearest member even when it is down, like an API server with one etcd "
-          + "endpoint. `leader` uses the current leader."),
+          + "endpoint. `leader` uses the current leader."
+      )
+      .tuned(
+        "nearest", for: .api, .latency, as: "clients that use the nearest member that responds"),
       Key.manual(
         "member", .reference("a member"),
         "The one etcd member that receives all requests of the load, as an alternative to "
@@ -59,7 +62,9 @@ extension ScenarioSchema {
       Key.stored(
         "failover", \.failsOver, .boolean,
         "Whether clients switch to the nearest other cluster while their own is unavailable. "
-          + "Requires `federation.conflicts`, which lets every cluster write every object."),
+          + "Requires `federation.conflicts`, which lets every cluster write every object."
+      )
+      .tuned("true", for: .api, as: "clients that fail over to another cluster"),
       Key.manual(
         "arrivals", .object(arrivals),
         "The rate of an open-loop load, in which operations start on schedule even if earlier ones "
@@ -120,20 +125,34 @@ extension ScenarioSchema {
           nilAs: "the member's request timeout and \(EtcdTiming.clientTimeoutMargin.compactText)"),
         fallback: "the cluster's `requestTimeout` plus \(EtcdTiming.clientTimeoutMargin.text), "
           + "or \(LoadPlan.endUserTimeout.text) for the calls of the top-level `services`",
-        "The client timeout: how long a client waits for a response."),
+        "The client timeout: how long a client waits for a response."
+      )
+      .tuned(
+        "2s", for: .api, as: "the clients' request timeout",
+        risk: "Slow requests then fail."),
       Key.stored(
         "retries", \.retries, .integer(0...10),
         "The number of times that a client repeats a `call` at once after an error or a timeout. "
-          + "Each attempt has the whole `timeout`."),
+          + "Each attempt has the whole `timeout`."
+      )
+      .tuned(
+        "2", for: .calls, as: "retries in the clients",
+        risk: "Retries add load, and calls must be safe to repeat."),
       Key.stored(
         "ignoreTTL", \.ignoresTimeToLive, .percentage,
         "The share of clients that ignore the TTL of a DNS answer, and keep their first address "
-          + "for the whole run."),
+          + "for the whole run."
+      )
+      .tuned("0%", as: "clients that respect the TTL"),
       Key.stored(
         "connection", \.connection, .choice(),
         "How the users of a service in Kubernetes connect: with a `new` connection for each call, "
           + "an HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its "
-          + "site and its pod until the protocol ends it, unless it ends at an anycast proxy."),
+          + "site and its pod until the protocol ends it, unless it ends at an anycast proxy."
+      )
+      .tuned("http2Pings", as: "HTTP/2 keepalive pings in the clients")
+      .tuned(
+        "new", as: "a new connection for each call", risk: "Each call then needs a handshake."),
       Key.stored(
         "connectionCount", \.connectionCount, .integer(1...100_000),
         "The number of connections that the users of each region keep to a service. Requires "
@@ -154,7 +173,8 @@ extension ScenarioSchema {
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
           + "API server uses 40 s. With a value of up to a minute, they also close it 10 s after a "
           + "request that the host does not acknowledge."
-      ),
+      )
+      .tuned("3s", for: .api),
       Key.nested(
         "txn", \.shape, txnKeys,
         fallback: countText(LoadShape.defaults.puts, "put") + " per transaction",
@@ -282,7 +302,11 @@ extension ScenarioSchema {
       Key.stored(
         "ttl", \.ttl, .duration(.between("1s", "24h")),
         "The time to live of the lease, in whole seconds. etcd raises it to at least 1.5 election "
-          + "timeouts."),
+          + "timeouts."
+      )
+      .tuned(
+        "60s", times: 6, as: "the TTL of the lease",
+        risk: "The keys of dead clients then stay longer."),
       Key.stored(
         "keys", \.leaseKeys, .integer(0...100_000), "The number of keys attached to each lease."),
       Key.stored(

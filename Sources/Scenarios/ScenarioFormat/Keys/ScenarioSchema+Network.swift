@@ -70,11 +70,15 @@ extension ScenarioSchema {
     Key.stored(
       "bandwidth", \.bytesPerSecond, .optional(.bandwidth), fallback: "unlimited",
       resolvedName: "bytesPerSecond",
-      "The bandwidth of a link in each direction."),
+      "The bandwidth of a link in each direction."
+    )
+    .tuned("10Gbit/s", as: "a faster link"),
     Key.stored(
       "window", \.window, .optional(.size(1_024...1_000_000_000_000)),
       "The TCP window: the maximum number of bytes in flight on one connection, and so the most "
-        + "that it transfers per round trip."),
+        + "that it transfers per round trip."
+    )
+    .tuned("64MiB", as: "larger TCP buffers"),
     Key.stored(
       "mode", \.isReliable, .transport, resolvedName: "reliable",
       "The transport. With `tcp`, messages arrive in order and packet loss delays them. With "

@@ -26,11 +26,17 @@ extension ScenarioSchema {
         fallback: "all clusters at once",
         "The number of member clusters in each wave of a staged rollout. The next wave starts "
           + "after the current one has applied the change. With `kubernetes`, it also waits until "
-          + "the new pods are ready."),
+          + "the new pods are ready."
+      )
+      .tuned(
+        "1", for: .badVersions, as: "a rollout to one cluster at a time",
+        risk: "Rollouts take longer."),
       Key.stored(
         "soak", \.soak, .duration(.instant),
         "The time to wait after one wave of a rollout has applied a change before the next wave "
-          + "starts. Requires `wave`."),
+          + "starts. Requires `wave`."
+      )
+      .tuned("0s", as: "no pause between the waves", risk: "A bad version then spreads sooner."),
       Key.manual(
         "prefer", .list(.cluster, 0...1_000),
         "The member clusters that the hub chooses first, in order of preference."),

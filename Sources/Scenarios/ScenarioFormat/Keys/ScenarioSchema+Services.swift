@@ -36,7 +36,9 @@ extension ScenarioSchema {
         "replicas", \.replicas, .optional(.integer(1...10_000)),
         flag: "Kubernetes Deployment spec.replicas",
         "The number of pods behind the service. Kubernetes clusters share them in proportion to "
-          + "their workers. A hub places them by `federation.placement`."),
+          + "their workers. A hub places them by `federation.placement`."
+      )
+      .tuned("3", times: 3, for: .calls, risk: moreNodes),
       Key.stored(
         "startTime", \.startTime, .duration(.wait),
         "The maximum time from creating a pod until it is ready. Each pod takes between 20% and "

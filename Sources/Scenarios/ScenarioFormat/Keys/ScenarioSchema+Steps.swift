@@ -180,7 +180,9 @@ extension ScenarioSchema {
         Key.manual(
           "savedEvery", .duration(.wait), default: "5m",
           "The interval between backups, counted from the start of the run. Writes after the "
-            + "latest backup are lost."),
+            + "latest backup are lost."
+        )
+        .tuned("10s", for: .data, as: "more frequent backups"),
         takes,
       ]),
     .init(

@@ -18,7 +18,16 @@ extension ScenarioSchema {
       fallback: "users stay with their nearest site, or in a federation ask a cluster",
       "The global load balancer, which probes each site and sends users to the nearest healthy "
         + "one: a preset, or an object that changes one. `dns` stands for `route53`, and `anycast` "
-        + "for `google`."),
+        + "for `google`."
+    )
+    .tuned(
+      "anycast", for: .calls, as: "an anycast proxy with health checks",
+      risk: "All calls then depend on that proxy."
+    )
+    .tuned(
+      #"{"preset":"route53","interval":"10s","ttl":"10s"}"#,
+      as: "Route 53 with fast health checks and a short TTL",
+      risk: "It needs more probes and DNS queries."),
     Key.stored(
       "routing", \.routing, .choice(),
       flag:
@@ -26,15 +35,30 @@ extension ScenarioSchema {
       "The ready pods among which kube-proxy chooses: `any` in the cluster, those in the same "
         + "`zone` while it has one, or with `local` those on the node at which a user's call "
         + "enters. `region` is like `zone` for a region, and in reality needs a service mesh or a "
-        + "Service for each region. Requires `kubernetes`."),
+        + "Service for each region. Requires `kubernetes`."
+    )
+    .tuned(
+      "zone", for: .calls, .callLatency, as: "Service spec.trafficDistribution: PreferSameZone",
+      risk: unevenLoad
+    )
+    .tuned(
+      "region", for: .calls, .callLatency, as: "a service mesh, or a Service for each region",
+      risk: unevenLoad
+    )
+    .tuned("local", for: .calls, as: "Service spec.externalTrafficPolicy: Local", risk: unevenLoad),
     Key.manual(
       "nodeCheck", .object(healthCheckKeys.object),
       fallback: "every 10 s, with three timeouts of 10 s, or two of 6 s under `local`",
       "The health check with which a site's load balancer finds the nodes that can take calls. "
-        + "Requires `kubernetes`."),
+        + "Requires `kubernetes`."
+    )
+    .tuned(
+      #"{"interval":"5s","timeout":"2s","threshold":2}"#, as: "faster health checks of the nodes"),
     Key.stored(
       "podRate", \.podRate, .optional(.rate, nilAs: "unlimited"), fallback: "unlimited",
-      "The rate of calls that one pod can serve. Calls above that rate fail."),
+      "The rate of calls that one pod can serve. Calls above that rate fail."
+    )
+    .tuned("unlimited", times: 2, as: "larger pods", risk: moreNodes),
     Key.manual(
       "dependsOn", .either([.service, .list(.service, 0...64)]),
       "The services that a pod calls, one after the other, before it answers a call. Requires "
@@ -54,16 +78,22 @@ extension ScenarioSchema {
       "spread", \.spread, .choice(), flag: "Kubernetes Pod spec.topologySpreadConstraints",
       "How the pods are spread over zones. `soft` is the scheduler's default preference. With "
         + "`hard`, no zone may have two pods more than another, even a lost one. Requires "
-        + "`kubernetes`."),
+        + "`kubernetes`."
+    )
+    .tuned("soft"),
     Key.stored(
       "maxReplicas", \.maxReplicas, .optional(.integer(1...10_000)), fallback: "no autoscaling",
       flag: "Kubernetes HorizontalPodAutoscaler spec.maxReplicas",
       "Gives the service a horizontal pod autoscaler in each cluster, which can raise that "
-        + "cluster's replicas to this number. Requires `podRate` and `kubernetes`."),
+        + "cluster's replicas to this number. Requires `podRate` and `kubernetes`."
+    )
+    .tuned("100", times: 2, risk: moreNodes),
     Key.stored(
       "targetUtilization", \.targetUtilization, .percentage,
       flag: "Kubernetes HorizontalPodAutoscaler spec.metrics[].resource.target.averageUtilization",
-      "The share of `podRate` at which the autoscaler keeps the pods. Requires `maxReplicas`."),
+      "The share of `podRate` at which the autoscaler keeps the pods. Requires `maxReplicas`."
+    )
+    .tuned("40%", times: 0.5, risk: moreNodes),
   ]
 
   static let healthCheckKeys: KeyTable<HealthCheckPlan> = KeyTable(
@@ -92,11 +122,16 @@ extension ScenarioSchema {
       SchemaField(
         "ttl", .duration(.between("0s", "24h")),
         fallback: "`federation.nameTTL` if that is given, and otherwise set by the preset",
-        "The time for which clients keep a DNS answer. It does not apply to an anycast proxy."),
+        "The time for which clients keep a DNS answer. It does not apply to an anycast proxy."
+      )
+      .tuned(
+        "10s", times: 0.1, as: "the TTL of the DNS record", risk: "It needs more DNS queries."),
       SchemaField(
         "seesErrors", .boolean, fallback: "false",
         "Whether a probe gets the same answer as a user, so that it fails for a bad version or a "
-          + "missing dependency. Requires `kubernetes`."),
+          + "missing dependency. Requires `kubernetes`."
+      )
+      .tuned("true", for: .calls, as: "a global balancer whose probes make a real call"),
     ])
 }
 

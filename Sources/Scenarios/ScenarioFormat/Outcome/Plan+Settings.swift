@@ -3,29 +3,30 @@ import FedsimControllers
 import FedsimFederation
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 extension Plan {
   /// The settings that a report may name as a cause, by the path that `--set` accepts. A value is
   /// empty if it differs between the clusters or loads.
   var settings: [String: String] {
-    var settings: [String: String] = [:]
-    func recordSetting(_ key: String, _ values: [String]) {
+    var settings = serviceSettings
+    func recordSetting(_ key: Setting, _ values: [String]) {
       guard let first = values.first else { return }
       settings[key] = values.allSatisfy { $0 == first } ? first : ""
     }
-    func recordSetting(_ key: String, _ times: [SimDuration]) {
+    func recordSetting(_ key: Setting, _ times: [SimDuration]) {
       recordSetting(key, times.map { durationText($0.nanoseconds) })
     }
-    recordSetting("groups.electionTimeout", groups.map(\.electionTimeout))
-    recordSetting("groups.preset", groups.map(\.preset))
-    recordSetting("groups.processing.request", groups.map(\.machine.request))
+    recordSetting(.electionTimeout, groups.map(\.electionTimeout))
+    recordSetting(.etcdPreset, groups.map(\.preset))
+    recordSetting(.requestCPU, groups.map(\.machine.request))
     recordSetting(
-      "load.timeout",
+      .clientTimeout,
       loads.flatMap { $0.timeout.map { [$0] } ?? groups.map(\.defaultClientTimeout) })
-    recordSetting("load.keepAlive", loads.compactMap(\.keepAlive))
+    recordSetting(.keepAlive, loads.compactMap(\.keepAlive))
     recordSetting(
-      "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
+      .leaseTTL, loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
     )
     // An API server compacts etcd, and a federation of Kubernetes clusters has API servers.
     if kubernetes.isEmpty, federation?.watches.costs.writeTime ?? .zero == .zero,
@@ -33,106 +34,106 @@ extension Plan {
       !document.contains("\"compactEvery\"")
     {
       recordSetting(
-        "groups.compactEvery", groups.compactMap(\.compactEvery).filter { $0 < duration })
+        .compactEvery, groups.compactMap(\.compactEvery).filter { $0 < duration })
     }
-    recordSetting("load.watch.processing", loads.map(\.shape.processing).filter { $0 > .zero })
+    recordSetting(.watchProcessing, loads.map(\.shape.processing).filter { $0 > .zero })
     let ranges = loads.filter {
       $0.mix.contains { [.linearizableRange, .serializableRange].contains($0.operation) }
     }
-    recordSetting("groups.processing.keyWalk", ranges.isEmpty ? [] : groups.map(\.machine.keyWalk))
+    recordSetting(.keyWalk, ranges.isEmpty ? [] : groups.map(\.machine.keyWalk))
     let changesManyKeys = loads.contains {
       $0.mix.contains { [.deleteRange, .txn, .lease].contains($0.operation) }
     }
     recordSetting(
-      "groups.processing.keyWrite", changesManyKeys ? groups.map(\.machine.keyWrite) : [])
-    recordSetting("groups.processing.apply", groups.map(\.machine.apply).filter { $0 > .zero })
+      .keyWrite, changesManyKeys ? groups.map(\.machine.keyWrite) : [])
+    recordSetting(.applyTime, groups.map(\.machine.apply).filter { $0 > .zero })
     for fault in faults {
       switch fault.kind {
-      case .linkLoss, .memberLoss: settings["faults.loss"] = ""
-      case .linkDelay: settings["faults.rtt"] = ""
-      case .slowDisk: settings["faults.extra"] = ""
+      case .linkLoss, .memberLoss: settings[.faultLoss] = ""
+      case .linkDelay: settings[.faultRTT] = ""
+      case .slowDisk: settings[.faultDiskDelay] = ""
       case .crash, .regionLoss, .partition, .pause, .transferLeader, .endpoints, .overreach,
         .kubernetes:
         break
       }
     }
-    recordSetting("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
+    recordSetting(.session, loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
     for case .defragment(_, _, let takes) in steps.map(\.kind) {
-      settings["steps.takes"] = takes.map { durationText($0.nanoseconds) } ?? ""
+      settings[.stepTime] = takes.map { durationText($0.nanoseconds) } ?? ""
     }
-    for (key, values) in kubernetesSettings { recordSetting("kubernetes.\(key)", values) }
+    for (key, values) in kubernetesSettings { recordSetting(key, values) }
     for (key, values) in callSettings { recordSetting(key, values) }
     for step in steps {
-      settings["steps.\(step.text).defect"] = step.rollouts.first?.change.defect?.rawValue
+      settings[.defect, of: step.text] = step.rollouts.first?.change.defect?.rawValue
     }
     if let gitOps {
       let pauses = gitOps.settings.pollPauses
-      settings["gitops.tool"] = gitOps.settings.tool.rawValue
-      settings["gitops.interval"] =
+      settings[.gitOpsTool] = gitOps.settings.tool.rawValue
+      settings[.gitOpsInterval] =
         gitOps.settings.tool == .flux
         ? durationText((gitOps.settings.interval ?? .seconds(60)).nanoseconds)
         : [pauses.lowerBound, pauses.upperBound].map { durationText($0.nanoseconds) }
           .joined(separator: " to ")
-      settings["gitops.wait"] = gitOps.settings.healthTimeout.map { durationText($0.nanoseconds) }
-      settings["gitops.webhook"] = "\(gitOps.settings.hasWebhook)"
-      settings["gitops.wave"] = gitOps.settings.wave.map { "\($0)" }
-      settings["gitops.cluster"] = managementCluster.map { groups[$0].name }
-      settings[gitOps.repository == nil ? "gitops.hostedNear" : "gitops.repository"] =
+      settings[.gitOpsWait] = gitOps.settings.healthTimeout.map { durationText($0.nanoseconds) }
+      settings[.webhook] = "\(gitOps.settings.hasWebhook)"
+      settings[.gitOpsWave] = gitOps.settings.wave.map { "\($0)" }
+      settings[.gitOpsCluster] = managementCluster.map { groups[$0].name }
+      settings[gitOps.repository == nil ? .hostedNear : .repository] =
         repositoryRegion.map { regions[$0].name }
     }
     guard let federation else { return settings }
-    settings["federation.preset"] = federation.system.name
+    settings[.federationPreset] = federation.system.name
     if !federation.services.isEmpty,
       (try? JSONParser.parseStrictly(Array(document.utf8)))?["services"] == nil
     {
-      settings["federation.services"] = ""
+      settings[.federatedServices] = ""
     }
     if federation.tracksReadiness {
       let placement = federation.placement
-      settings["federation.placement.deletion"] = placement.deletion.rawValue
-      settings["federation.health"] = federation.health.preset.rawValue
-      settings["federation.placement.wave"] = placement.wave.map { "\($0)" }
-      settings["federation.placement.division"] =
+      settings[.deletion] = placement.deletion.rawValue
+      settings[.health] = federation.health.preset.rawValue
+      settings[.hubWave] = placement.wave.map { "\($0)" }
+      settings[.division] =
         placement.hasFixedShares ? "fixed" : placement.division.rawValue
     }
     let controllers = federation.controllers
-    recordSetting("federation.controllers.workers", ["\(controllers.workers)"])
+    recordSetting(.hubWorkers, ["\(controllers.workers)"])
     recordSetting(
-      "federation.controllers.calls", controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
+      .hubCalls, controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
     recordSetting(
-      "federation.controllers.writes", controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
+      .hubWrites, controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
     )
     recordSetting(
-      "federation.controllers.exports", controllers.exports.map { ["\($0.perSecondText)/s"] } ?? [])
+      .exports, controllers.exports.map { ["\($0.perSecondText)/s"] } ?? [])
     if federation.watches.writes != controllers.ownWrites {
-      settings["federation.controllers.agentWrites"] =
+      settings[.agentWrites] =
         federation.watches.writes.map { "\($0.perSecondText)/s" } ?? "unlimited"
     }
-    if controllers.electsAtHub { settings["federation.controllers.electAtHub"] = "true" }
+    if controllers.electsAtHub { settings[.electAtHub] = "true" }
     if let process = federation.watches.process {
-      settings["federation.mirrorBeside"] = process.isBesideSource ? "source" : "destination"
-      settings["federation.restartAfter"] =
+      settings[.mirrorBeside] = process.isBesideSource ? "source" : "destination"
+      settings[.restartAfter] =
         process.restartAfter.map { durationText($0.nanoseconds) } ?? "never"
     }
-    recordSetting("federation.controllers.retry.max", [controllers.retry.longest])
-    recordSetting("federation.batchLimit", ["\(federation.watches.batchLimit)"])
-    recordSetting("federation.backoff.max", [federation.watches.backoff.upperBound])
-    recordSetting("federation.streamDeadAfter", [federation.watches.streamDeadAfter])
-    recordSetting("federation.listEvery", [federation.watches.listEvery])
+    recordSetting(.retryBackoff, [controllers.retry.longest])
+    recordSetting(.batchLimit, ["\(federation.watches.batchLimit)"])
+    recordSetting(.watchBackoff, [federation.watches.backoff.upperBound])
+    recordSetting(.streamDeadAfter, [federation.watches.streamDeadAfter])
+    recordSetting(.listEvery, [federation.watches.listEvery])
     if federation.strategy.hasHub || federation.strategy == .snapshotDiff && federation.hub != nil {
-      recordSetting("federation.hub", [groups[federation.hub ?? 0].name])
+      recordSetting(.hub, [groups[federation.hub ?? 0].name])
     }
     if federation.strategy.mirrorsPeers, federation.hub == nil, !loads.contains(where: \.failsOver)
     {
-      settings["load.failover"] = "off"
+      settings[.clientFailover] = "off"
     }
     if federation.services.contains(where: { $0.replicas != nil }) {
       let time = federation.health.evictAfter.map { durationText($0.nanoseconds) }
-      settings["federation.evictAfter"] = time ?? "never"
+      settings[.evictAfter] = time ?? "never"
     }
-    settings["federation.endpointChoice"] = federation.endpointChoice.rawValue
-    settings["federation.staleEndpoints"] = federation.staleEndpoints.rawValue
-    recordSetting("federation.nameTTL", [federation.nameTTL])
+    settings[.endpointChoice] = federation.endpointChoice.rawValue
+    settings[.staleEndpoints] = federation.staleEndpoints.rawValue
+    recordSetting(.nameTTL, [federation.nameTTL])
     return settings
   }
 
@@ -155,57 +156,61 @@ extension Plan {
       }
   }
 
-  /// The settings of calls that a report may name. Those of a service have its name in their key.
-  private var callSettings: [(key: String, values: [String])] {
+  /// The settings of calls that a report may name.
+  private var callSettings: [(key: Setting, values: [String])] {
     let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
     let ignoring = callers.map(\.ignoresTimeToLive).filter { $0 > 0 }
     let proxied = callers.filter { $0.connection != .new }.map { _ in "proxy" }
-    var all: [(key: String, values: [String])] = [
-      ("load.objective", callers.map { UnitTable.percentage.text($0.objective) }),
-      ("load.connection", kubernetesServices.isEmpty ? [] : callers.map(\.connection.rawValue)),
-      ("load.connection.endsAt", callers.contains(where: keepsConnections) ? [] : proxied),
+    return [
+      (.objective, callers.map { UnitTable.percentage.text($0.objective) }),
+      (.connection, kubernetesServices.isEmpty ? [] : callers.map(\.connection.rawValue)),
+      (.connectionsEndAt, callers.contains(where: keepsConnections) ? [] : proxied),
       (
-        "load.connectionCount.tooFew", callers.filter(mayMissAFault).map { "\($0.connectionCount)" }
+        .tooFewConnections, callers.filter(mayMissAFault).map { "\($0.connectionCount)" }
       ),
-      ("load.ignoreTTL", ignoring.map { UnitTable.percentage.text($0) }),
+      (.ignoreTTL, ignoring.map { UnitTable.percentage.text($0) }),
     ]
+  }
+
+  /// The settings that have the name of a service or of its load in their path.
+  private var serviceSettings: [String: String] {
+    let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
+    var all: [String: String] = [:]
     // With one service that users call, its name would only lengthen a sentence.
     for load in callers where Set(callers.map(\.service)).count > 1 {
-      all += load.service.map { [("load.\(load.name).service", [services[$0].name])] } ?? []
+      all[.calledService, of: load.name] = load.service.map { services[$0].name }
     }
     for service in services
     where !kubernetesServices.isEmpty || service.globalBalancer != nil || service.podRate != nil {
       let ttl = service.globalBalancer.map { durationText($0.timeToLive.nanoseconds) }
-      let values: KeyValuePairs<String, String?> = [
-        "replicas": "\(service.replicas ?? service.backends.reduce(0) { $0 + $1.endpoints })",
-        "endpoints": service.replicas == nil && !service.backends.isEmpty ? "" : nil,
-        "routing": service.routing.rawValue, "spread": service.spread.rawValue,
-        "globalBalancer": service.globalBalancer?.preset.rawValue, "globalBalancer.ttl": ttl,
-        "podRate": service.podRate.map { "\($0.perSecondText)/s" },
-        "volumes": service.hasVolumes ? "true" : nil, "replication": service.replication?.rawValue,
-        "maxReplicas": service.maxReplicas.map { "\($0)" },
-        "targetUtilization": service.maxReplicas.map { _ in
+      let values: KeyValuePairs<Setting, String?> = [
+        .replicas: "\(service.replicas ?? service.backends.reduce(0) { $0 + $1.endpoints })",
+        .endpoints: service.replicas == nil && !service.backends.isEmpty ? "" : nil,
+        .routing: service.routing.rawValue, .spread: service.spread.rawValue,
+        .globalBalancer: service.globalBalancer?.preset.rawValue, .balancerTTL: ttl,
+        .podRate: service.podRate.map { "\($0.perSecondText)/s" },
+        .volumes: service.hasVolumes ? "true" : nil, .replication: service.replication?.rawValue,
+        .maxReplicas: service.maxReplicas.map { "\($0)" },
+        .targetUtilization: service.maxReplicas.map { _ in
           UnitTable.percentage.text(service.targetUtilization)
         },
-        "failoverTime": durationText(service.failoverTime.nanoseconds),
-        "promoteAfter": service.replication.map { _ in service.promoteAfter?.compactText ?? "never"
+        .failoverTime: durationText(service.failoverTime.nanoseconds),
+        .promoteAfter: service.replication.map { _ in service.promoteAfter?.compactText ?? "never"
         },
-        "replicationLag": service.replication.map { _ in
+        .replicationLag: service.replication.map { _ in
           durationText(service.replicationLag.nanoseconds)
         },
-        "synchronous": service.replication.map { _ in "\(service.isSynchronous)" },
-        "patroni.ttl": service.replication == .lock
+        .synchronous: service.replication.map { _ in "\(service.isSynchronous)" },
+        .lockTTL: service.replication == .lock
           ? durationText(service.patroni.timeToLive.nanoseconds) : nil,
       ]
-      for case (let key, let value?) in values {
-        all.append(("services.\(service.name).\(key)", [value]))
-      }
+      for (key, value) in values { all[key, of: service.name] = value }
     }
     return all
   }
 
   /// The values of each Kubernetes cluster for the keys that a report may name.
-  private var kubernetesSettings: KeyValuePairs<String, [String]> {
+  private var kubernetesSettings: KeyValuePairs<Setting, [String]> {
     let all = kubernetes.map(\.settings)
     let hitsAPIServer = faults.contains {
       guard case .kubernetes(let fault) = $0.kind, case .component(.apiServer, _) = fault.target
@@ -216,22 +221,23 @@ extension Plan {
       all.map { durationText(time($0).nanoseconds) }
     }
     return [
-      "managed": all.map { "\($0.isManaged)" }, "podStart": times(\.podStart),
-      "nodeGrace": times(\.nodeGrace), "toleration": times(\.toleration),
-      "taintEvery": times(\.taintInterval), "calls": all.map { "\($0.callLimit.perSecondText)/s" },
-      "election.leaseDuration": times(\.election.leaseDuration),
-      "election.renewDeadline": times(\.election.renewDeadline),
-      "localAPIServer": hitsAPIServer && all.contains { $0.usesLocalAPIServer && !$0.isManaged }
+      .isManaged: all.map { "\($0.isManaged)" }, .podStart: times(\.podStart),
+      .nodeGrace: times(\.nodeGrace), .toleration: times(\.toleration),
+      .taintEvery: times(\.taintInterval),
+      .controllerRate: all.map { "\($0.callLimit.perSecondText)/s" },
+      .leaseDuration: times(\.election.leaseDuration),
+      .renewDeadline: times(\.election.renewDeadline),
+      .localAPIServer: hitsAPIServer && all.contains { $0.usesLocalAPIServer && !$0.isManaged }
         ? ["true"] : [],
-      "maxPods": all.map { "\($0.maxPods)" },
-      "autoscaler.nodeStart": all.compactMap(\.autoscaler).map {
+      .maxPods: all.map { "\($0.maxPods)" },
+      .nodeStart: all.compactMap(\.autoscaler).map {
         durationText($0.nodeStart.nanoseconds)
       },
-      "largeZoneAbove": all.map { "\($0.largeZoneThreshold)" },
-      "kubeletCalls": all.map { "\($0.kubeletCallLimit.perSecondText)/s" },
-      "connectionTimeout": times(\.connectionTimeout), "balancer": all.map(\.balancing.rawValue),
-      "etcdServers": kubernetes.map(\.etcdServers.rawValue), "seats": all.map { "\($0.seats)" },
-      "etcd.electionTimeout": kubernetes.map {
+      .largeZoneAbove: all.map { "\($0.largeZoneThreshold)" },
+      .kubeletCalls: all.map { "\($0.kubeletCallLimit.perSecondText)/s" },
+      .connectionTimeout: times(\.connectionTimeout), .apiBalancer: all.map(\.balancing.rawValue),
+      .etcdServers: kubernetes.map(\.etcdServers.rawValue), .seats: all.map { "\($0.seats)" },
+      .kubernetesElectionTimeout: kubernetes.map {
         durationText(groups[$0.group].electionTimeout.nanoseconds)
       },
     ]

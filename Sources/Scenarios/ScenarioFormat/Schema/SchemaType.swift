@@ -119,6 +119,8 @@ public struct SchemaField: Sendable {
   public let formerKeys: [String]
   /// Earlier names of the values of a `choice`. The `type` lists only the current names.
   public let formerValues: [FormerValue]
+  /// The values that `--advise` may try; empty unless an operator can change the key.
+  package internal(set) var tunings: [Tuning] = []
 
   /// An optional key without a `fallback` has the default "none". A `choice` may list a value by
   /// its former name, as the raw values of an enumeration in `Plans` do.

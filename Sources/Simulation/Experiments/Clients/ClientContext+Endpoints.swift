@@ -1,6 +1,7 @@
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -76,20 +77,26 @@ extension ClientContext {
   mutating func closeConnection(
     of load: LoadIndex, to member: MemberIndex, within timeout: SimDuration
   ) {
-    guard now + timeout < loads[load].connectionCloses[member] ?? .distantFuture else { return }
-    loads[load].connectionCloses[member] = now + timeout
+    guard now + timeout < loads[load].connectionCloses[member]?.time ?? .distantFuture else {
+      return
+    }
+    loads[load].connectionCloses[member] = (now + timeout, timeout)
     schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
   }
 
   /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
   private func isKeepAlivePending(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
-    loads[load].connectionCloses[member].map { now < $0 } ?? false
+    loads[load].connectionCloses[member].map { now < $0.time } ?? false
   }
 
   /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
   /// operations that were waiting on it, oldest first.
   mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex) -> [OperationID] {
-    guard loads[load].connectionCloses[member] == now else { return [] }
+    guard let close = loads[load].connectionCloses[member], close.time == now else { return [] }
+    if close.timeout == loads[load].plan.keepAlive {
+      let labels = engine.plan.labels(region: loads[load].plan.region)
+      engine.emit(.count(.keepAliveTimeouts, labels, 1))
+    }
     loads[load].endpoints.failed(member, at: engine.now)
     return loads[load].deadlines.all.filter {
       operations.member(serving: $0) == member && !operations[$0].kind.namesService

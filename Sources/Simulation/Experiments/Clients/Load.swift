@@ -39,7 +39,7 @@ struct Load: Sendable {
   var requestHop: Hop
   var responseHop: Hop
   /// The time at which the connection to each unresponsive member is closed. Never iterated.
-  var connectionCloses: [MemberIndex: SimTime] = [:]
+  var connectionCloses: [MemberIndex: (time: SimTime, timeout: SimDuration)] = [:]
 
   var arrivals: ArrivalProcess
   var mix: WeightedChoice<LoadPlan.Operation>

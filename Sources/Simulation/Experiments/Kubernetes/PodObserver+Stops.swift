@@ -53,6 +53,30 @@ extension PodObserver {
     return course
   }
 
+  /// Returns the constraint of `deployment` that only allows nodes which were lost with `node`.
+  private func obstacle(toReplacing deployment: ObjectID, on node: Int, since start: SimTime)
+    -> Blocker?
+  {
+    guard let index = layout.service(ofDeployment: deployment) else { return nil }
+    let (service, home) = (layout.services[index], layout.nodes[node])
+    func areLost(where isAllowed: (Int) -> Bool) -> Bool {
+      layout.podNodes.allSatisfy {
+        !isAllowed($0) || layout.spareNodes.contains($0) || nodes[$0].offSince != nil
+          || nodes[node].offSince == nil && nodes[$0].onSince >= max(start, nodes[node].onSince)
+      }
+    }
+    let regions =
+      service.replicasByRegion.isEmpty ? service.regions : [layout.locations[home].region]
+    if !service.isStateful, !regions.isEmpty,
+      areLost(where: { regions.contains(layout.locations[layout.nodes[$0]].region) })
+    {
+      return .pinnedRegion
+    }
+    guard service.isStateful || service.hasHardSpread, areLost(where: { layout.nodes[$0] == home })
+    else { return nil }
+    return service.isStateful ? .volumeZone : .spread
+  }
+
   /// Returns how far a pod of `deployment` on `node` has got toward its eviction since `start`.
   func course(on node: Int, of deployment: ObjectID, since start: SimTime)
     -> PodOutages.Course
@@ -68,7 +92,7 @@ extension PodObserver {
     if incident.tainted < incident.marked { incident.tainted = .distantFuture }
     return PodOutages.Course(
       incident: incident, toleratedFrom: max(incident.tainted, lastTakeover),
-      removal: removal,
+      removal: removal, obstacle: obstacle(toReplacing: deployment, on: node, since: start),
       isStateful: layout.service(ofDeployment: deployment).map { layout.services[$0].isStateful }
         ?? false)
   }

@@ -16,6 +16,8 @@ struct PodOutages: Sendable {
     var nodeReturned: SimTime = .distantFuture
     /// What removed the pod without waiting for its toleration; nil if nothing did.
     var removal: String?
+    /// What would have kept a replacement from every node that has power; nil if nothing.
+    var obstacle: Blocker?
     var hasCrashed: Bool = false
     var isStateful: Bool = false
   }
@@ -94,9 +96,10 @@ struct PodOutages: Sendable {
       return [OutageStage(name: Blocker.podCrash.rawValue, from: incident.began, to: now)]
     }
     // No setting by itself would have had a pod replaced whose node returns this soon.
-    if end < now, incident.tainted > end,
-      end - incident.began <= settings.nodeGrace + settings.toleration
-    {
+    let isBrief =
+      end - min(end, incident.tainted) < incident.tainted - incident.began
+      && end - incident.began <= settings.nodeGrace + settings.toleration
+    if end < now, isBrief || course.obstacle == .spread {
       return withoutNodes.overlaid(on: [
         OutageStage(name: Blocker.noPower.rawValue, from: incident.began, to: end),
         OutageStage(name: Blocker.podRestart.rawValue, from: end, to: now),
@@ -106,7 +109,9 @@ struct PodOutages: Sendable {
     // The grace period ends with the next pass of the node controller, at most 10 s later.
     let isQueued = marked - incident.takeover > settings.nodeGrace + .seconds(10)
     // An eviction does not free the name of a StatefulSet's pod, so its timers delay nothing.
-    let removal = course.removal ?? (course.isStateful ? Blocker.oldPod.rawValue : nil)
+    let obstacle = course.obstacle == .spread ? nil : course.obstacle?.rawValue
+    let oldPod = obstacle ?? Blocker.oldPod.rawValue
+    let removal = obstacle ?? course.removal ?? (course.isStateful ? oldPod : nil)
     let untilEviction: [(String, SimTime)] =
       removal.map {
         [("takeover", incident.takeover), ("grace", marked), ($0, course.evicted)]
@@ -120,7 +125,7 @@ struct PodOutages: Sendable {
         ("evictionQueue", course.evicted),
       ]
     let ends =
-      untilEviction + (course.isStateful ? [(Blocker.oldPod.rawValue, course.created)] : [])
+      untilEviction + (course.isStateful ? [(oldPod, course.created)] : [])
       + [("startup", end)]
     var start = incident.began
     var stages = ends.map { name, time in

@@ -15,14 +15,25 @@ struct CallMetrics: Sendable {
   }
 
   /// What a failed call is blamed on.
-  private struct RootCause: Equatable, Sendable {
+  private struct RootCause: WaitCause {
     let kind: String
     let service: Int
+    /// Whether all services of a cluster wait for the same thing.
+    private let isCommon: Bool
 
     init(_ failure: CallAttempt.Failure) {
       kind = failure.blocker?.rawValue ?? failure.cause.rawValue
       service = failure.service
+      isCommon =
+        failure.blocker?.isCommonToServices ?? ![.overload, .badVersion, .unreachable].contains(
+          failure.cause)
     }
+
+    static func < (one: Self, other: Self) -> Bool {
+      (one.service, one.kind) < (other.service, other.kind)
+    }
+
+    func isSameWait(as other: Self) -> Bool { isCommon ? kind == other.kind : self == other }
 
     func added(to labels: [Labels.Pair], _ plan: Plan) -> Labels {
       Labels(labels + [.init(.kind, kind), .init(.service, plan.services[service].name)])
@@ -81,6 +92,11 @@ struct CallMetrics: Sendable {
     }
   }
 
+  /// Records what else would have failed a call of `load` that `began` then and has not ended.
+  mutating func record(hidden failures: [CallAttempt.Failure], of load: LoadIndex, began: SimTime) {
+    for failure in failures { loads[load]?.meter.recordWait(for: RootCause(failure), at: began) }
+  }
+
   private mutating func record(_ call: CallRecord, in own: inout LoadMeasurements) {
     let latency = (call.ended - call.began).nanoseconds
     for window in own.counts.indices where window == 0 || windows.contain(call.began, window) {
@@ -124,7 +140,10 @@ struct CallMetrics: Sendable {
       for (cause, time) in outage.causes.parts where time > .zero {
         records.count(.callDowntimeBy, cause.added(to: labels.pairs, plan), time.nanoseconds)
       }
-      if let cause = outage.remainingCause {
+      for (cause, time) in outage.overlaps.parts where time > .zero {
+        records.count(.callDowntimeOverlap, cause.added(to: labels.pairs, plan), time.nanoseconds)
+      }
+      for cause in outage.remainingCauses {
         records.markStillBlocked(.callDowntimeBy, cause.added(to: labels.pairs, plan))
       }
       for (phase, latency) in zip(RunPhase.allCases, own.latencies) where series != nil {

@@ -10,8 +10,8 @@ import FedsimSimKernel
 /// than a group does not count. The first and the last failure are on average one gap between
 /// failures away from the real ends, so a period that has ended gets two such gaps more.
 ///
-/// The time up to the failures of a second counts for the cause that most of them have.
-struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
+/// `WaitSpans` divides that time among its causes.
+struct ObjectiveMeter<Cause: WaitCause>: Sendable {
   private struct Tally: Sendable {
     var calls: Int64 = 0
     var failed: Int64 = 0
@@ -27,9 +27,9 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
     var recoveredCalls: Int64 = 0
     /// The longest other time between two failures in different seconds.
     var longestPause: SimDuration = .zero
-    /// The parts of `length`, and the cause of the first second with failures.
-    var causes: TimeByCause<Cause> = TimeByCause()
-    var firstCause: Cause?
+    /// The causes of a second that is still open, and the waits of those that are closed.
+    var causes: [Cause] = []
+    var waits: WaitSpans<Cause> = WaitSpans()
 
     /// The calls from the second of the first failure to that of the last, without recoveries.
     var spanned: Int64 { calls - before - after - recoveredCalls }
@@ -41,15 +41,13 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
       let (first, last) = (failed == 0 ? calls + other.before : before, after)
       if failed == 0 {
         endedRecovery = other.endedRecovery
-        firstCause = other.firstCause
       } else if let calls = other.endedRecovery {
         recoveredFor += other.firstFailure - lastFailure
         recoveredCalls += calls
-      } else if let cause = other.firstCause {
+      } else if other.failed > 0 {
         longestPause = max(longestPause, other.firstFailure - lastFailure)
-        causes.add(other.firstFailure - lastFailure, to: cause)
       }
-      causes.add(other.causes)
+      waits.append(other.waits)
       recoveredFor += other.recoveredFor
       recoveredCalls += other.recoveredCalls
       longestPause = max(longestPause, other.longestPause)
@@ -77,8 +75,10 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
     var uncertainty: SimDuration = .zero
     /// The parts of `downtime`.
     var causes: TimeByCause<Cause> = TimeByCause()
-    /// The main cause in the last seconds of a period that has not ended; otherwise nil.
-    var remainingCause: Cause?
+    /// The share of each part in which calls would have failed without its cause too.
+    var overlaps: TimeByCause<Cause> = TimeByCause()
+    /// The causes in the last seconds of a period that has not ended.
+    var remainingCauses: [Cause] = []
   }
 
   private static var leastCalls: Int64 { 200 }
@@ -97,7 +97,9 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
   private var seconds: [Tally] = []
   private var firstSecond: Int = 0
   /// The causes of the latest seconds with failures.
-  private var recentCauses: [Cause] = []
+  private var recentCauses: [[Cause]] = []
+  /// The failures of the closed seconds, by which `WaitSpans` tells that a wait has ended.
+  private var failureCount: Int64 = 0
   private var recoveries: RecoveryDetector = RecoveryDetector()
   private var group: Tally = Tally()
   /// The groups that have missed the objective since the last that met it.
@@ -112,19 +114,30 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
 
   /// Records a call, which has succeeded if `failure` is nil.
   mutating func record(began: SimTime, failure: Cause?) {
-    let index = Int(began.nanoseconds / 1_000_000_000) - firstSecond
-    precondition(index >= 0, "a call ended after its second had been judged")
+    let index = openSecond(at: began)
     calls += 1
     firstCall = min(firstCall, began)
     lastCall = max(lastCall, began)
-    while seconds.count <= index { seconds.append(Tally()) }
     guard let failure else {
       seconds[index].calls += 1
       return
     }
     seconds[index].add(Tally(calls: 1, failed: 1, firstFailure: began, lastFailure: began))
-    // Until the second is closed, each failure is one vote for its cause.
-    seconds[index].causes.add(.seconds(1), to: failure)
+    recordWait(for: failure, at: began)
+  }
+
+  /// Records that a call which began at `time` has met `cause`, or would have met it later.
+  mutating func recordWait(for cause: Cause, at time: SimTime) {
+    let index = openSecond(at: time)
+    if !seconds[index].causes.contains(cause) { seconds[index].causes.append(cause) }
+  }
+
+  /// Returns the index in `seconds` of the second that contains `time`.
+  private mutating func openSecond(at time: SimTime) -> Int {
+    let index = Int(time.nanoseconds / 1_000_000_000) - firstSecond
+    precondition(index >= 0, "a call ended after its second had been judged")
+    while seconds.count <= index { seconds.append(Tally()) }
+    return index
   }
 
   /// Judges the calls that began before `time`, all of which must have been recorded.
@@ -132,11 +145,16 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
     let count = max(0, Int(time.nanoseconds / 1_000_000_000) - firstSecond)
     for var second in seconds.prefix(count) {
       second.endedRecovery = recoveries.record(calls: second.calls, failed: second.failed)
-      if let cause = second.causes.largest {
-        second.firstCause = cause
-        second.causes = TimeByCause()
-        second.causes.add(second.length, to: cause)
-        recentCauses = recentCauses.suffix(Self.recentSeconds - 1) + [cause]
+      if second.failed > 0 {
+        if second.endedRecovery != nil { failureCount += WaitSpans<Cause>.longestAbsence }
+        for cause in second.causes.sorted() {
+          second.waits.add(
+            .init(
+              cause: cause, from: second.firstFailure, to: second.lastFailure + .milliseconds(1),
+              failuresBefore: failureCount, failuresUntil: failureCount + second.failed))
+        }
+        failureCount += second.failed
+        recentCauses = recentCauses.suffix(Self.recentSeconds - 1) + [second.causes.sorted()]
       }
       group.append(second)
       if group.calls >= Self.leastCalls { judgeGroup() }
@@ -163,7 +181,9 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
     guard period.failed > 0 else { return }
     let meanGap = period.length / max(1, period.failed - 1)
     result.downtime += period.length + (hasRecovered ? meanGap * 2 : .zero)
-    result.causes.add(period.causes)
+    period.waits.settle()
+    result.causes.add(period.waits.parts)
+    result.overlaps.add(period.waits.overlaps)
     // The ends are known to about one gap, and the longest pause may hide a recovery.
     result.uncertainty += period.longestPause + meanGap
     (result.calls, result.failed) = (result.calls + period.spanned, result.failed + period.failed)
@@ -181,8 +201,11 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
       (period, result.unrecovered) = (last, last.length)
       endPeriod(hasRecovered: false)
       var votes = TimeByCause<Cause>()
-      for cause in recentCauses.reversed() { votes.add(.seconds(1), to: cause) }
-      result.remainingCause = result.unrecovered > .zero ? votes.largest : nil
+      for cause in recentCauses.reversed().joined() { votes.add(.seconds(1), to: cause) }
+      result.remainingCauses = votes.parts.filter { cause, count in
+        result.unrecovered > .zero
+          && (cause == votes.largest || count * 2 > .seconds(Int64(recentCauses.count)))
+      }.map(\.cause)
     } else {
       judgeGroup()
       endPeriod()
@@ -190,7 +213,14 @@ struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
     guard calls > 1 else { return result }
     let span = lastCall - firstCall
     result.downtime = min(result.downtime, span)
-    result.causes = result.causes.scaled(to: result.downtime)
+    let (parts, overlaps) = (result.causes, result.overlaps)
+    (result.causes, result.overlaps) = (parts.scaled(to: result.downtime), TimeByCause())
+    for (cause, time) in overlaps.parts where time > .zero {
+      let scaled =
+        Int128(result.causes[cause].nanoseconds) * Int128(time.nanoseconds)
+        / Int128(parts[cause].nanoseconds)
+      result.overlaps.add(SimDuration(nanoseconds: Int64(scaled)), to: cause)
+    }
     if result.downtime == .zero {
       result.uncertainty = min(span, span / (calls - 1) * Self.shortestOutage)
     }

@@ -82,6 +82,8 @@ struct Observers: Sendable {
     case .callsEnded(let ended):
       calls?.record(ended, at: now)
       probe?.calls += ended
+    case .hiddenFailures(let failures, let load, let began):
+      calls?.record(hidden: failures, of: load, began: began)
     case .capacityChanged(let sample):
       capacity = capacity.take() ?? CapacityMetrics(sample, context.engine)
       capacity?.record(sample, context.engine)

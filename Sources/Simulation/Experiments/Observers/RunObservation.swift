@@ -30,6 +30,8 @@ enum RunObservation: Sendable {
 
   /// These calls of services have ended, or were in flight at the end of the run.
   case callsEnded([CallRecord])
+  /// What else would have failed a call that has just failed.
+  case hiddenFailures([CallAttempt.Failure], LoadIndex, began: SimTime)
   indirect case capacityChanged(CapacitySample)
 
   case lease(LeaseObservation)

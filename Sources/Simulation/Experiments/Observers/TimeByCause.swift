@@ -7,6 +7,8 @@ struct TimeByCause<Cause: Equatable & Sendable>: Sendable {
   /// The cause with the most time, or the earliest of several; nil if there is none.
   var largest: Cause? { parts.max { $0.time < $1.time }?.cause }
 
+  subscript(cause: Cause) -> SimDuration { parts.first { $0.cause == cause }?.time ?? .zero }
+
   mutating func add(_ time: SimDuration, to cause: Cause) {
     if let index = parts.firstIndex(where: { $0.cause == cause }) {
       parts[index].time += time

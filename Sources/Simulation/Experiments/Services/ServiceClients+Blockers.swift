@@ -8,9 +8,9 @@ import FedsimSimKernel
 extension ServiceClients {
   /// Records the first failure of `call`, at its server unless another `service` is given. `empty`
   /// is the hop that could not begin, because it has no endpoints.
-  func fail(
+  mutating func fail(
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, of service: Int? = nil,
-    on empty: MeshHop? = nil, _ context: ClientContext
+    on empty: MeshHop? = nil, _ context: inout ClientContext
   ) {
     guard call.failure == nil else { return }
     let service = service ?? call.server.service
@@ -23,9 +23,7 @@ extension ServiceClients {
     if let misdirection = balancers.misdirection(of: call, states, context) {
       call.failure = .init(cause: misdirection, service: call.service)
     } else {
-      let isVacant =
-        states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
-      call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
+      call.failure = failure(cause, at: service)
     }
     let isInNetwork = [.timeout, .unreachable].contains(call.failure?.cause)
     var found = context.looksUpEndpoints && !isInNetwork ? nil : blocker(of: call, context)
@@ -35,6 +33,14 @@ extension ServiceClients {
       found = blocker(of: hop, inCluster: found, context)
     }
     call.failure?.blocker = found
+    reportFailures(behind: call, &context)
+  }
+
+  /// Returns the failure of a call that meets `cause` at `service`.
+  func failure(_ cause: CallFailure, at service: Int) -> CallAttempt.Failure {
+    let isVacant =
+      states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
+    return CallAttempt.Failure(cause: isVacant ? .noLeader : cause, service: service)
   }
 
   /// Returns whether `hop` has led to a pod in the caller's own Kubernetes cluster.
@@ -44,7 +50,7 @@ extension ServiceClients {
   }
 
   /// Returns what the system is waiting for while `call` fails; nil if its cause says it all.
-  private func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
+  func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
     guard let failure = call.failure else { return nil }
     if let id = call.connection, connections[id].isEstablished,
       call.server.service == call.service,
@@ -61,15 +67,11 @@ extension ServiceClients {
     case .deadPod:
       guard let pod = call.server.pod else { return nil }
       let table = context.endpoints
-      return blocker(ofVolumesOf: failure.service, in: table.cluster(ofPod: pod), table)
+      return blocker(ofPlacementOf: failure.service, in: table.cluster(ofPod: pod), table)
         ?? table.blocker(ofDeadPod: pod)
     case .overload:
       if isOverloadedByKeptConnections(call, context) { return .unevenConnections }
-      return call.server.pod.flatMap {
-        blocker(
-          ofShortageOf: failure.service, in: context.endpoints.cluster(ofPod: $0), context.endpoints
-        )
-      }
+      return call.server.pod.flatMap { blocker(ofShortageOf: failure.service, at: $0, context) }
     // Without a cut, a packet is lost only if its retransmissions are lost too.
     case .timeout, .unreachable, .noSite:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
@@ -87,7 +89,7 @@ extension ServiceClients {
         return .evictedByHub
       }
       guard failure.cause == .noEndpoint else { return nil }
-      return blocker(ofVolumesOf: failure.service, in: site.cluster, context.endpoints)
+      return blocker(ofPlacementOf: failure.service, in: site.cluster, context.endpoints)
         ?? context.endpoints.blocker(ofEmpty: failure.service, in: site.cluster)
     default: return nil
     }
@@ -101,12 +103,20 @@ extension ServiceClients {
       || !network.connects(call.entryPlace, call.server.place, context.engine)
   }
 
-  /// Returns why a service with volumes has no running pod that callers in `cluster` could use; nil
-  /// if it has one, or if its volumes are not the reason. No timer of a Deployment's pod applies.
-  private func blocker(ofVolumesOf service: Int, in cluster: Int, _ table: EndpointTable)
+  /// Returns why `service` has no running pod that callers in `cluster` could use; nil if it has
+  /// one, or if neither its regions nor its volumes are the reason.
+  private func blocker(ofPlacementOf service: Int, in cluster: Int, _ table: EndpointTable)
     -> Blocker?
   {
-    guard services[service].hasVolumes, cluster < table.states.count else { return nil }
+    guard cluster < table.states.count else { return nil }
+    guard services[service].hasVolumes else {
+      let running = table.sites.filter { $0.cluster == cluster && !$0.runningNodes.isEmpty }
+      let hasPlace = running.contains {
+        services[service].mayRun(in: $0.region, of: table.group(of: $0)?.number ?? 0)
+      }
+      return hasPlace || running.isEmpty || table.replicas[service][cluster] == 0
+        ? nil : .pinnedRegion
+    }
     let all = table.podsByService[service]
     let own = all.filter { table.cluster(ofPod: $0) == cluster }
     let pods = own.isEmpty ? all : own
@@ -124,18 +134,28 @@ extension ServiceClients {
     return table.pods[last].stopsAt == .distantFuture ? .oldPod : nil
   }
 
-  /// Returns why `service` does not get the further pods that it needs in `cluster`; nil if nobody
-  /// asks for any.
-  private func blocker(ofShortageOf service: Int, in cluster: Int, _ table: EndpointTable)
+  /// Returns the number of pods that `service` needs in the cluster of its overloaded `pod`.
+  func neededPods(of service: Int, at pod: PodIndex, _ context: ClientContext) -> Double {
+    let table = context.endpoints
+    return context.queues.utilization(of: pod.number)
+      * Double(capacity.runningCount(of: service, in: table.cluster(ofPod: pod), table))
+  }
+
+  /// Returns why `service` does not get the further pods that it needs beside `pod`; nil if nobody
+  /// asks for enough.
+  private func blocker(ofShortageOf service: Int, at pod: PodIndex, _ context: ClientContext)
     -> Blocker?
   {
+    let (table, cluster) = (context.endpoints, context.endpoints.cluster(ofPod: pod))
     guard cluster < table.states.count else { return nil }
     let (state, wanted) = (table.states[cluster], table.replicas[service][cluster])
     let isShort = capacity.runningCount(of: service, in: cluster, table) < wanted
     if isShort, let obstacle = state.obstacle(to: service) { return obstacle }
     let limit = services[service].maxReplicas
     if let limit, wanted < limit { return state.blocker ?? .podAutoscaler }
-    guard isShort else { return limit == nil ? nil : .replicaLimit }
+    guard isShort, neededPods(of: service, at: pod, context) <= Double(wanted) else {
+      return limit == nil ? nil : .replicaLimit
+    }
     let lost = table.podsByService[service].last {
       table.cluster(ofPod: $0) == cluster && table.pods[$0].hasStarted && !table.isRunning($0)
         && !table.pods[$0].isTerminating

@@ -100,7 +100,7 @@ extension ServiceClients {
     }
     if pod == nil, isInside { pod = choosePod(of: service, from: node, &context) }
     guard let pod else {
-      fail(&call, slot, .noEndpoint, on: hop, context)
+      fail(&call, slot, .noEndpoint, on: hop, &context)
       return respond(&call, slot, after: delay, &context)
     }
     if let id = call.connection, keptPod == nil {
@@ -159,13 +159,13 @@ extension ServiceClients {
       if let pod = server.pod, !context.endpoints.nodes[context.endpoints.pods[pod].node].hasPower {
         return drop(&call, slot, .deadPod, &context)
       }
-      fail(&call, slot, .deadPod, context)
+      fail(&call, slot, .deadPod, &context)
     } else if let pod = server.pod, context.endpoints.pods[pod].isFaulty {
-      fail(&call, slot, .badVersion, context)
+      fail(&call, slot, .badVersion, &context)
     } else if let pod = server.pod, !states.takesWrites(pod, of: server.service) {
       return drop(&call, slot, .noLeader, &context)
     } else if admission?.admits(call, retries: retries, network, context.queues) == false {
-      fail(&call, slot, .overload, context)
+      fail(&call, slot, .overload, &context)
     }
     callNextDependency(&call, slot, &context)
   }
@@ -199,7 +199,7 @@ extension ServiceClients {
       return respond(&call, slot, &context)
     }
     guard next != nil || hop?.endpoints.isEmpty == false else {
-      fail(&call, slot, .noEndpoint, of: service, on: hop, context)
+      fail(&call, slot, .noEndpoint, of: service, on: hop, &context)
       return respond(&call, slot, &context)
     }
     call.server.callsMade += 1
@@ -249,7 +249,7 @@ extension ServiceClients {
     _ call: inout CallAttempt, _ slot: UInt32, at time: SimTime, _ context: inout ClientContext
   ) {
     if time > call.deadline {
-      fail(&call, slot, .timeout, context)
+      fail(&call, slot, .timeout, &context)
       call.stage = .atClient
     }
     attempts[slot] = call
@@ -261,7 +261,7 @@ extension ServiceClients {
   mutating func drop(
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, _ context: inout ClientContext
   ) {
-    fail(&call, slot, cause, context)
+    fail(&call, slot, cause, &context)
     if let id = call.operation { calls[id]?.failure = call.failure }
     if waitForProxy(&call, slot, &context) { return }
     if let id = call.connection, cause != .noLeader, callers[Int(slot)].isEmpty,

@@ -61,6 +61,8 @@ struct ServiceClients: ClientKind {
   /// What rejects the calls above a `podRate`; nil if no service has one.
   var admission: Admission?
   private var endedCalls: [CallRecord] = []
+  /// The last second in which a failed call of each load was examined. Never iterated.
+  var examinedSeconds: [LoadIndex: Int64] = [:]
 
   init(_ context: inout ClientContext) {
     Self.addLightClusters(&context)

@@ -69,7 +69,7 @@ extension ServiceClients {
       let from = context.endpoints.nodes[node].place
       guard let pod = choosePod(of: hop.service, in: ClusterID(site), from: node, &context) else {
         call.server = .init(service: hop.service, place: from)
-        fail(&call, slot, .noEndpoint, context)
+        fail(&call, slot, .noEndpoint, &context)
         return respond(&call, slot, after: delay, &context)
       }
       if let id = call.connection, hop.depth == 0 {

@@ -1,0 +1,137 @@
+import FedsimResults
+import FedsimScenarioFormat
+import FedsimScorecards
+import XCTest
+
+@testable import FedsimReporting
+
+/// Reruns a scenario with the best value of each key that its report prints.
+struct BlamedSettings {
+  /// A shorter timer, a higher limit or a slighter fault.
+  private static let bestValues: [Setting: String] = [
+    .clientTimeout: "500ms", .faultDiskDelay: "1ms", .faultLoss: "0.001%", .disk: "local-nvme",
+    .listEvery: "10ms", .watchBackoff: "1s", .retryBackoff: "1s", .streamDeadAfter: "2s",
+    .toleration: "0s", .nodeGrace: "15s", .taintEvery: "1s", .controllerRate: "500/s",
+    .hubCalls: "500/s", .webhook: "true", .routing: "region", .balancerTTL: "1s", .maxPods: "250",
+    .globalBalancer: #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
+    .reportEvery: "100ms", .preVote: "true", .hubWorkers: "1000", .deleteLostNodesAfter: "1s",
+    .rtt: "2ms", .nodeCheck: #"{"interval":"1s","timeout":"1s"}"#, .hubWave: "3",
+    .outOfServiceAfter: "1s", .failoverTime: "0s", .promoteAfter: "1s", .replicationLag: "0s",
+    .nameTTL: "0s", .nodeStart: "0s", .maxNodesPerZone: "20", .maxReplicas: "40",
+    .targetUtilization: "10%", .replicas: "60", .podRate: "1000/s", .exports: "500/s",
+  ]
+
+  private let design: RandomDesign
+  private let causes: MeasuredCauses
+  private let context: String
+
+  init(in design: RandomDesign, _ context: String) throws {
+    let outcome = try design.outcome()
+    (self.design, self.context) = (design, context)
+    causes = MeasuredCauses(outcome, Scorecard(outcome))
+  }
+
+  /// Requires that `--set` accepts every key, and that each printed one gains half of its claim.
+  func check() throws {
+    let (outcome, card) = (causes.outcome, causes.card)
+    var claims = card.callOutages.map { ($0.downtime, causes.callDowntime($0.downtime)) }
+    claims += Scorecard.missingPods(in: outcome).filter(\.isUnrecovered).map {
+      ($0, causes.missingPods($0))
+    }
+    for found in causes.allBreakdowns where found.row != .callDowntime {
+      claims.append((try XCTUnwrap(card[found.row]), found))
+    }
+    var reruns: [[String]: MeasuredCauses] = [:]
+    func rerun(_ overrides: [String]) throws -> MeasuredCauses {
+      if let known = reruns[overrides] { return known }
+      let outcome = try design.outcome(overrides: overrides)
+      let found = MeasuredCauses(outcome, Scorecard(outcome))
+      reruns[overrides] = found
+      return found
+    }
+    for case (let figure, let found?) in claims {
+      for part in found.parts { checkIsAccepted(part.cause) }
+      guard let overrides = try cure(of: found.cause, in: found.row, figure) else { continue }
+      let before = size(of: found, figure, in: causes)
+      let after = size(of: found, figure, in: try rerun(overrides))
+      XCTAssertGreaterThanOrEqual(
+        before - after, before * Double(found.gain) / Double(found.total) / 2,
+        "\(overrides): \(found.sentence(in: outcome))\(context)")
+    }
+    // A cause without parts claims its whole figure.
+    for row in card.harms where !causes.allBreakdowns.contains(where: { $0.row == row }) {
+      guard let figure = card[row], let cause = causes.reason(for: row)?.cause,
+        let overrides = try cure(of: cause, in: row, figure)
+      else { continue }
+      let after = try rerun(overrides).card[row].map { $0.value ?? .max } ?? 0
+      XCTAssertLessThanOrEqual(after, (figure.value ?? .max) / 2, "\(overrides): \(row)\(context)")
+    }
+  }
+
+  private func checkIsAccepted(_ cause: RootCause) {
+    guard let key = cause.setting(in: causes.outcome) else { return }
+    let value = cause.setting.flatMap { Self.bestValues[$0] } ?? "1ms"
+    let read = ScenarioReader.read(
+      bytes: Array(design.text.utf8), name: "random.yaml", overrides: ["\(key)=\(value)"])
+    // Only the key is in question here, and not the value.
+    let refusals = read.diagnostics.filter {
+      [.unknownKey, .badOverride, .conflictingKeys].contains($0.code)
+    }
+    XCTAssertEqual(refusals.map(\.message), [], key + context)
+  }
+
+  /// Returns the quantity that `found` divides, for the same users or service in the run `other`.
+  private func size(of found: Breakdown, _ figure: ScoreFigure, in other: MeasuredCauses) -> Double
+  {
+    let outcome = other.outcome
+    if found.unit == .partsPerMillion { return Double(outcome.value(.syncLag, .mean).merged ?? 0) }
+    if found.unit == .count { return Double(other.breakdown(of: found.row, figure)?.total ?? 0) }
+    guard let metric = figure.metric else { return Double(other.card[found.row]?.value ?? 0) }
+    switch found.row {
+    case .callDowntime, .podsMissingFor, .apiDowntime:
+      return Double(outcome.runs[0].number(metric, figure.filter) ?? 0)
+    case .deployBlocked, .deployPartlyBlocked, .rollout, .rolloutInFault:
+      return Double(other.card[found.row].map { $0.value ?? .max } ?? 0)
+    default:
+      let statistic: Statistic = found.row == .writeTail ? .p99 : .mean
+      return Double(
+        outcome.value(metric, statistic, filter: figure.filter, phase: figure.phase).merged ?? 0)
+    }
+  }
+
+  /// Returns the values of `--set` that should remove `cause`; nil if it names no key.
+  private func cure(of cause: RootCause, in row: ScoreRow, _ figure: ScoreFigure) throws
+    -> [String]?
+  {
+    guard let setting = cause.setting, let key = cause.setting(in: causes.outcome) else {
+      return nil
+    }
+    let etcd = design.isKubernetes ? "kubernetes.etcd" : "groups"
+    let (region, service) = (figure.filter[.region] ?? "aws:us-east-1", "services.\(cause.service)")
+    switch setting {
+    case .members:
+      // No fault of `RandomDesign` takes eu-west-1 away.
+      let home = row.isNormal || row.baseline != nil ? region : "aws:eu-west-1"
+      return ["\(key)={\"\(home)\":3}", "\(etcd).leader=\(home)"]
+        + design.faults.indices.filter { design.faults[$0].contains("slowDisk") }.map {
+          "faults.\($0).target=\(home)"
+        }
+    case .faultLength: return ["\(key)=1s"]
+    case .leader: return ["\(key)=\(region)"]
+    case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]
+    case .evictAfter: return ["\(key)=\(cause.text.contains("eviction") ? "never" : "0s")"]
+    case .toleration where cause.text.contains("eviction"): return ["\(key)=1h"]
+    case .electionTimeout where cause.text.contains(/never|working leader|delayed/):
+      return ["\(key)=20s"]
+    case .electionTimeout: return ["\(etcd).heartbeat=50ms", "\(key)=300ms"]
+    case .staleEndpoints:
+      return ["\(key)=\(cause.text.contains("withdrawal") ? "keep" : "withdraw")"]
+    case .synchronous: return ["\(key)=\(row == .dataLoss)"]
+    case .replication: return ["\(key)=quorum", "\(service).replicas=3"]
+    case .regions: return ["\(key)=[\"aws:us-west-2\"]"]
+    case .lockTTL:
+      return ["\(service).patroni=" + #"{"ttl":"20s","loopWait":"5s","retryTimeout":"5s"}"#]
+    default: return ["\(key)=\(try XCTUnwrap(Self.bestValues[setting], key + context))"]
+    }
+  }
+}
