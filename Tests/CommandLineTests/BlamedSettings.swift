@@ -18,7 +18,7 @@ struct BlamedSettings {
     .rtt: "2ms", .nodeCheck: #"{"interval":"1s","timeout":"1s"}"#, .hubWave: "3",
     .outOfServiceAfter: "1s", .failoverTime: "0s", .promoteAfter: "1s", .replicationLag: "0s",
     .nameTTL: "0s", .nodeStart: "0s", .maxNodesPerZone: "20", .maxReplicas: "40",
-    .targetUtilization: "10%", .replicas: "60", .podRate: "1000/s", .exports: "500/s",
+    .targetUtilization: "10%", .podRate: "1000/s", .exports: "500/s",
   ]
 
   private let design: RandomDesign
@@ -116,6 +116,10 @@ struct BlamedSettings {
         + design.faults.indices.filter { design.faults[$0].contains("slowDisk") }.map {
           "faults.\($0).target=\(home)"
         }
+    case .replicas:
+      // Far more pods than are needed would take the room of the other services.
+      let needed = causes.outcome.runs[0].number(.neededReplicas, Labels(.service, cause.service))
+      return ["\(key)=\(max(6, (needed ?? 0) * 5 / 4))"]
     case .faultLength: return ["\(key)=1s"]
     case .leader: return ["\(key)=\(region)"]
     case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]

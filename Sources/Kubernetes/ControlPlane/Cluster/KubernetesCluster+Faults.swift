@@ -40,6 +40,16 @@ extension KubernetesCluster {
     !self[process].isRunning || self[process].freezes > 0
   }
 
+  /// Whether a running node still has its connection to a dead API server.
+  package var hasNodesOnDeadServers: Bool {
+    let dead = servers.indices.filter { isFaulty(server(on: $0)) }
+    return !dead.isEmpty
+      && kubelets.indices.contains { node in
+        kubelets[node].client.connection.map { dead.contains(Int($0.server)) } == true
+          && !isFaulty(kubelet(of: node))
+      }
+  }
+
   /// Returns whether a fault keeps the pods of `node` from the API, and not only its kubelet.
   public func isCutOff(_ node: Int) -> Bool {
     self[kubelet(of: node)].freezes > self[kubelet(of: node)].kubeletFreezes

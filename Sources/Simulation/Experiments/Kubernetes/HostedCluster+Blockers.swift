@@ -19,6 +19,8 @@ struct ControlPlaneState: Sendable {
   var networkFaults: [Blocker?] = []
   /// For each service, what keeps its newest Pending pod from a node; nil if nothing does.
   var obstacles: [Blocker?] = []
+  /// Whether some kube-proxy learns nothing until its connection to a dead API server times out.
+  var hasDeafProxies: Bool = false
 
   func obstacle(to service: Int) -> Blocker? {
     service < obstacles.count ? obstacles[service] : nil
@@ -48,7 +50,8 @@ extension HostedCluster {
       blocker: blocker, hasSlowDisk: hasSlowDisk(context.engine), holdsVolumes: model.holdsVolumes,
       isLost: isLost,
       networkFaults: layout.userLocations.map { networkFault(from: $0, context.engine) },
-      obstacles: obstacles(context.engine))
+      obstacles: obstacles(context.engine),
+      hasDeafProxies: !layout.services.isEmpty && model.hasNodesOnDeadServers)
     context.endpoints.setState(state, of: index)
     context.emit(.controlPlaneSampled(cluster: index, state))
     if context.engine.plan.kubernetesServices.contains(where: {

@@ -88,9 +88,11 @@ extension ServiceClients {
       probe.failure = failure
       failure.blocker = blocker(of: probe, context)
       found.append(failure)
-      if failure.blocker == .grace, let pod, own.replication == nil,
-        awaitsEviction(pod, service, context)
-      {
+      guard failure.blocker == .grace, let pod, own.replication == nil else { continue }
+      if context.endpoints.states[context.endpoints.cluster(ofPod: pod)].hasDeafProxies {
+        found.append(.init(cause: .deadPod, service: service, blocker: .endpoints))
+      }
+      if awaitsEviction(pod, service, context) {
         found.append(.init(cause: .noEndpoint, service: service, blocker: .toleration))
       }
     }
