@@ -38,6 +38,7 @@ package enum Setting: String, CaseIterable, Sendable {
   case connection = "load.connection"
   case ignoreTTL = "load.ignoreTTL"
   case calledService = "load.*.service"
+  case closedLoopClients = "load.*.clients"
 
   case replicas = "services.*.replicas"
   case endpoints = "services.*.endpoints"

@@ -65,7 +65,7 @@ extension ScoreRow {
       $0 ? " in any region" : " in each region, at different times"
     }
     let place = $0.figure.isEverywhere ? everywhere ?? " in each region" : $0.place
-    return "no \(operation) succeeds for \($0.value)\(place)"
+    return "no \(operation) succeeds for \($0.value)\($0.scope.place ?? place)"
   }
   package static let regionsDown: ScoreRow = ScoreRow(
     "regionsDown", .count, "regions with downtime", "number of regions with downtime",

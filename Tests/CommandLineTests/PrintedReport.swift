@@ -42,6 +42,8 @@ struct PrintedReport: Decodable {
   let causes: [Cause]
   /// The default terminal report.
   private(set) var screen: String = ""
+  /// The report of `--chart answer`, which has the whole verdict.
+  private(set) var answer: String = ""
 
   private enum CodingKeys: CodingKey { case metrics, scorecard, harms, verdict, causes }
 
@@ -55,6 +57,9 @@ struct PrintedReport: Decodable {
     let screen = try Programs.fastest().output(of: arguments, input: yaml)
     var report = try JSONDecoder().decode(Self.self, from: Data(contentsOf: path))
     report.screen = String(decoding: screen, as: UTF8.self)
+    report.answer = String(
+      decoding: try Programs.fastest().output(
+        of: ["report", path.path, "--chart", "answer"], input: ""), as: UTF8.self)
     return report
   }
 
@@ -65,18 +70,16 @@ struct PrintedReport: Decodable {
     metrics.filter { $0.id == id }.flatMap { $0.perSeed ?? [] }.compactMap(\.value)
   }
 
-  /// The lead and the list items of the verdict on the screen, each as one line.
+  /// The lead and the list items of the whole verdict, each as one line.
   var findings: [String] {
-    let lines = (screen.split(separator: "\n\n").last ?? "").split(separator: "\n")
+    let lines = (answer.split(separator: "\n\n").last ?? "").split(separator: "\n")
     var found: [String] = [""]
     for (index, line) in lines.enumerated() {
       let isInLead = found.count == 1 && (index == 0 || !lines[index - 1].hasSuffix("."))
       if line.hasPrefix("- ") {
         found.append("")
       } else if !isInLead,
-        !line.hasPrefix(
-          "  "
-            + "")
+        !line.hasPrefix("  ")
       {
         break
       }

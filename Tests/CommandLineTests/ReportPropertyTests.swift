@@ -67,6 +67,7 @@ final class ReportPropertyTests: XCTestCase {
           row.isClearlyWorse(figures[$0].bound, than: figures[$1].bound)
         }
     }
+    for designs in [outcomes, [outcomes[0]]] { try ScreenRules.check(designs, context) }
     let verdict = summary.verdict()
     guard !differing.isEmpty else { return }
     XCTAssertTrue(differing.contains { $0 == verdict.findings[0].row }, verdict.lead + context)

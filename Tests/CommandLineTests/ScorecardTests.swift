@@ -18,10 +18,10 @@ final class ScorecardTests: XCTestCase {
       let context = "\(design.text)\n\(screen)"
       checkFigures(of: summary.table.cards[0], outcome, context)
       checkUnits(of: summary, context)
-      checkHarms(of: [outcome], screen, context)
+      try checkHarms(of: [outcome], context)
       if let previous {
         let pair = [outcome, previous]
-        checkHarms(of: pair, render(pair), render(pair))
+        try checkHarms(of: pair, context)
         // Only a comparison has a cost.
         for row in ScoreRow.allCases where row != .cost {
           XCTAssertEqual(
@@ -68,13 +68,10 @@ final class ScorecardTests: XCTestCase {
     }
   }
 
-  /// Checks that the screen fits, ends with its verdict, and has a row for each kind of failure.
-  private func checkHarms(of outcomes: [Outcome], _ screen: String, _ context: String) {
-    let lines = screen.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
-    XCTAssertLessThanOrEqual(lines.count, 40, context)
-    let visible = lines.suffix(23).joined(separator: " ").split(separator: " ").joined(
-      separator: " ")
-    XCTAssertTrue(visible.contains(ReportSummary(outcomes).verdict().lead), context)
+  /// Checks the first screen, and that the whole scorecard has a row for each kind of failure.
+  private func checkHarms(of outcomes: [Outcome], _ context: String) throws {
+    try ScreenRules.check(outcomes, context)
+    let shown = ScorecardTable(outcomes).rows(.all)
     for outcome in outcomes {
       let isKubernetes = outcome.hasData(.nodesTotal)
       let rows: [(Metric, ScoreRow)] = [
@@ -93,7 +90,7 @@ final class ScorecardTests: XCTestCase {
         }
         XCTAssertTrue(
           Scorecard(outcome).harms.contains(row)
-            && [row, row.declaration.replacement ?? row].contains { screen.contains($0.title) },
+            && [row, row.declaration.replacement ?? row].contains(where: shown.contains),
           "\(row)\n\(context)")
       }
     }

@@ -25,9 +25,9 @@ final class ReportPageTests: XCTestCase {
     let report = try comparison()
     let cover = report.cover()
     XCTAssertEqual(cover.title, "Stretched cluster vs. federation")
-    XCTAssertEqual(cover.summary[0], ReportSummary(try Samples.outcomes.get()).verdict().lead)
-    XCTAssertEqual(cover.tiles.prefix(2).map(\.label), ["Median write latency", "API downtime"])
-    XCTAssertEqual([cover.tiles.count, cover.pictures.count], [4, 3])
+    XCTAssertEqual(
+      cover.summary[0], ReportSummary(try Samples.outcomes.get()).verdict(isBrief: true).lead)
+    XCTAssertTrue(cover.pictures.contains { if case .diagram = $0 { true } else { false } })
     let titles = report.sections.filter { !$0.blocks(in: .html).isEmpty }.map(\.title)
     XCTAssertEqual(titles.prefix(2), ["Scorecard", "Causes"])
   }

@@ -121,6 +121,9 @@ public struct ServiceDirectory: Sendable {
     backing(of: service, in: cluster)?.slices.first
   }
 
+  /// The keys of the EndpointSlices of all services.
+  package var sliceKeys: [KeyID] { entries.flatMap(\.backings).flatMap(\.slices) }
+
   /// Clusters that may back `service`, ascending.
   public func clusters(of service: ServiceID) -> [ClusterID] {
     entries[Int(service.index)].backings.map(\.cluster)

@@ -59,7 +59,7 @@ package struct Invocation: Sendable {
     if known.isOn(GlobalOptions.help) { return answer(Self.rootHelp) }
     if known.isOn(GlobalOptions.version) { return answer(Tool.version + "\n") }
     guard let name = rest.first else {
-      if words.isEmpty { return answer(Self.rootHelp) }
+      if words.isEmpty { return answer(HelpText.shortPage(for: Self.root, commands: specs)) }
       throw Self.missingSubcommand
     }
     let arguments = rest.dropFirst()

@@ -3,7 +3,7 @@ extension Metric {
   static let causeMetrics: [Metric] = [
     .unrecovered, .stillBlockedBy, .callDowntimeBy, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
-    .podOutageStart, .callDowntimeOverlap, .keepAliveTimeouts,
+    .podOutageStart, .callDowntimeOverlap, .keepAliveTimeouts, .callLeg,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -28,6 +28,12 @@ extension Metric {
     [.region, .load, .kind, .service], needs: [.calls],
     meaning: "The time within each part of client.call.downtimeBy in which another wait would "
       + "have failed the calls too. Removing the cause gains only the rest of its part.")
+  public static let callLeg: Metric = Metric(
+    .scalar, "client.call.leg", "part of a call", .duration, .lower,
+    [.region, .load, .kind, .service, .to], needs: [.calls], aggregation: .maximum,
+    meaning: "Mean time of an attempt before the first fault, by `kind`: the users' round trip to "
+      + "the cluster (entry), that to a service in the region `to` (hop), or a database's wait "
+      + "for its replicas (commit).")
   public static let keepAliveTimeouts: Metric = Metric(
     .scalar, "client.keepAliveTimeouts", "keepalive timeouts", .count, .lower, [.region],
     meaning: "Number of connections to etcd members that clients closed after `load.keepAlive`.")

@@ -6,7 +6,7 @@ extension Metric {
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
-    .federationResyncs,
+    .federationResyncs, .endpointChanges, .discoveryLag,
   ]
 
   public static let syncLag = Metric(
@@ -16,6 +16,16 @@ extension Metric {
     meaning: "Time from the commit of a write in its source cluster until the write is visible in "
       + "another cluster. A write that has not arrived by the end of the run counts with its lag "
       + "so far. The label `from` is the source region, and `to` is the destination.")
+  public static let endpointChanges: Metric = Metric(
+    .scalar, "federation.endpointChanges", "changes of endpoints", .count, .neither, [],
+    needs: [.federation],
+    meaning: "Number of changes to the EndpointSlices of exported services. The metric is absent "
+      + "if no service is exported.")
+  public static let discoveryLag: Metric = Metric(
+    .distribution, "federation.discoveryLag", "discovery lag", .duration, .lower, [.to],
+    needs: [.federation],
+    meaning: "The federation.syncLag of the changes to EndpointSlices. Callers that cache DNS "
+      + "answers notice such a change later.")
   public static let statusLag: Metric = Metric(
     .distribution, "federation.statusLag", "status lag", .duration, .lower,
     [], aliases: ["statusLag"], needs: [.federation],

@@ -29,6 +29,18 @@ package enum HelpText {
     return sections.joined(separator: "\n")
   }
 
+  /// Returns the page for a call without arguments, which has only the main commands.
+  package static func shortPage(for root: CommandSpec, commands: [CommandSpec]) -> String {
+    let main = ["run", "compare", "sweep", "trace", "plan", "new", "import", "list"]
+    let rows = main.flatMap { name in commands.filter { $0.name == name } }.map {
+      fold($0.summary, head: "  " + $0.name.paddedRight(to: 9), indent: 11)
+    }
+    return [
+      fold(root.overview), block("COMMANDS", rows), block("EXAMPLES", root.examples),
+      fold("See 'fedsim --help' for all commands, and 'fedsim help <command>' for one."),
+    ].joined(separator: "\n")
+  }
+
   /// The first page: what there is.
   package static func rootPage(for root: CommandSpec, commands: [CommandSpec]) -> String {
     let groups = CommandPurpose.allCases.map { purpose in

@@ -41,6 +41,18 @@ package struct CommandContext: Sendable {
     printProgress(terminalSafe(text, keeping: ["\n"]))
   }
 
+  /// Writes sentences to standard error. A terminal gets them broken between words, and a pipe
+  /// gets each on one line.
+  package func printWrapped(_ text: String) {
+    let stream = terminal.surroundings.error
+    guard stream.isTerminal else { return printError(text) }
+    let width = TerminalWidth.decide(options.width, for: stream, in: terminal.surroundings)
+    let lines = text.split(separator: "\n").flatMap {
+      String($0).folded(to: width, head: String($0.prefix { $0 == " " }), indent: 2)
+    }
+    printError(lines.map { $0 + "\n" }.joined())
+  }
+
   /// Writes to standard error unchanged, because progress moves the cursor.
   package func printProgress(_ text: String) {
     if !text.isEmpty { _ = terminal.writeError(Array(text.utf8)) }
@@ -48,12 +60,12 @@ package struct CommandContext: Sendable {
 
   /// A line on standard error, unless the user wants quiet.
   package func note(_ line: String) {
-    if !options.isQuiet { printError("note: \(terminalSafe(line))\n") }
+    if !options.isQuiet { printWrapped("note: \(terminalSafe(line))\n") }
   }
 
   /// The same, for what is worth attention.
   package func warn(_ line: String, details: [String] = []) {
-    if !options.isQuiet { printError("warning: \(safeLines(line, details))\n") }
+    if !options.isQuiet { printWrapped("warning: \(safeLines(line, details))\n") }
   }
 
   /// Reports what is being done and why, with `--verbose`.

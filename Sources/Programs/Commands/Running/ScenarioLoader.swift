@@ -61,7 +61,7 @@ struct ScenarioLoader {
     let isValid = result.plan != nil
     if isValid, !context.options.isVerbose {
       if !context.options.isQuiet {
-        context.printError(result.diagnostics.map { line($0, of: source) }.joined())
+        context.printWrapped(result.diagnostics.map { line($0, of: source) }.joined())
       }
     } else if !result.diagnostics.isEmpty {
       context.printError(

@@ -54,8 +54,8 @@ struct ReportCaveats {
   /// Returns the first warning in `texts`, which has an entry for each scenario. It names the
   /// affected scenarios unless all are affected.
   private func combinedWarning(_ texts: [String?]) -> String? {
-    let letters = texts.scenarioLetters { $0 != nil }
-    let scope = letters.count < facts.count ? " for \(letters.listed)" : ""
+    let names = zip(texts, facts.map(\.outcome).shortNames).filter { $0.0 != nil }.map(\.1)
+    let scope = names.count < facts.count ? " for \(names.listed)" : ""
     return texts.compactMap(\.self).first.map { "Warning\(scope): \($0)" }
   }
 

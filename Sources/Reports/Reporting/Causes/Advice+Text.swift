@@ -38,16 +38,14 @@ extension Advice {
         cost.isEmpty ? "None was measured." : cost.joined(separator: " "),
       ]
     }
-    let isCutShort = best.contains { baseline[$0.improved[0]]?.isUnrecovered == true }
-    let note = ReportBlock.paragraphs(
-      isCutShort ? ["+ means not recovered when the run ends."] : [])
+
     guard frame.format != .terminal else {
-      return [opening, .group(terminalTable(rows, frame) + note)]
+      return [opening, .group(terminalTable(rows, frame))]
     }
     var table = ReportTable("Change")
     table.columns += [.number("Before"), .number("After"), .text("Cost"), .text("To simulate it")]
     for row in rows { table.addRow(row.dropFirst() + [row[0]]) }
-    return [opening, .table(table)] + note
+    return [opening, .table(table)]
   }
 
   private var introduction: String {

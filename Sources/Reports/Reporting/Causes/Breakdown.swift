@@ -41,8 +41,6 @@ struct Breakdown {
   /// The index of the run in which the parts follow each other during an outage; nil if they
   /// are not stages of a recovery.
   var recoveryRun: Int?
-  /// The time at which those stages begin; nil if it was not measured.
-  var recoveryStart: Int64?
 
   /// Fails if no part has a positive amount.
   init?(
@@ -75,9 +73,7 @@ struct Breakdown {
       defer { rest -= min(rest, part.amount) }
       return Part(part.title, part.cause, min(rest, part.amount))
     }
-    var found = Breakdown(row, subject, run: recoveryRun, early)
-    found?.recoveryStart = recoveryStart
-    return found
+    return Breakdown(row, subject, run: recoveryRun, early)
   }
 
   /// Makes the wait that ends an outage the main part. If the outage has not ended, that is among
@@ -156,8 +152,15 @@ struct Breakdown {
   /// The title of a table or chart of the parts, without its unit.
   var title: String {
     unit == .nanoseconds
-      ? "\(subject.capitalizedFirst) \(PlainNumber.duration(total))"
+      ? "\(subject.capitalizedFirst) \(Quantity.duration.plainText(total))"
       : "Causes of the \(subject)"
+  }
+
+  /// The title of a time, followed by the parts that take at least a fiftieth of it.
+  var summary: String {
+    let notable = parts.filter { $0.amount >= total / 50 }
+    let list = notable.map { "\($0.title) \(Quantity.duration.plainText($0.amount))" }
+    return "\(title): \(list.joined(separator: ", "))."
   }
 
   /// Returns a table with a bar for each part. The rounded parts add up to the total.

@@ -69,8 +69,7 @@ extension DowntimeStage {
     case .pinnedMember:
       return RootCause("clients that use only one member, which cannot serve them", .clientMembers)
     case .unreachable:
-      return RootCause(
-        "a fault that separates the clients from every member that could serve them", .faultLength)
+      return RootCause("clients that cannot reach etcd's quorum", .faultLength)
     case .catchUp:
       guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
         return RootCause("a member catching up on what it missed during the fault", .faultLength)

@@ -18,18 +18,12 @@ struct LatencyCauses {
 
   /// Returns the parts of the mean latency in the figure's region, or those of its tail.
   func breakdown(_ operation: Attribution.Operation) -> Breakdown? {
-    let region = figure.filter[.region]
-    func split(_ phase: RunPhase) -> WhySplit? {
-      splits(operation, phase).filter { $0.region == region ?? $0.region }.max {
-        $0.meanTotal < $1.meanTotal
-      }
-    }
     let origin = figure.region.map { " from \(outcome.withoutProvider($0))" } ?? ""
     let words = PeriodWords(outcome)
     let period =
       outcome.isDisturbed
       ? "\(phase == .fault ? words.during : phase == .after ? words.after : words.before), " : ""
-    let (local, remote) = (split(phase), nearestAPIServer(operation))
+    let (local, remote) = (split(operation, phase), nearestAPIServer(operation))
     guard let own = local ?? remote?.split else { return nil }
     let isTail = row == .writeTail
     let noun =
@@ -55,7 +49,7 @@ struct LatencyCauses {
       return nil
     }
     // A slowdown is explained by the part that has grown most.
-    if phase != .normal, let before = split(.normal) {
+    if phase != .normal, let before = split(operation, .normal) {
       let usual = parts(of: before, before.mean)
       let growth = found.parts.map { part in
         part.amount &- (usual.first { $0.title == part.title }?.amount ?? 0)
@@ -63,6 +57,12 @@ struct LatencyCauses {
       found.main = growth.indices.max { growth[$0] < growth[$1] } ?? found.main
     }
     return found
+  }
+
+  /// Returns the components of the slowest requests from the figure's region.
+  func split(_ operation: Attribution.Operation, _ phase: RunPhase) -> WhySplit? {
+    splits(operation, phase).filter { $0.region == figure.filter[.region] ?? $0.region }
+      .max { $0.meanTotal < $1.meanTotal }
   }
 
   /// Returns the components of the requests to the figure's cluster, by region.
@@ -74,7 +74,7 @@ struct LatencyCauses {
 
   /// Returns the etcd requests of the API servers nearest to the figure's region, with the round
   /// trip to them.
-  private func nearestAPIServer(_ operation: Attribution.Operation) -> (
+  func nearestAPIServer(_ operation: Attribution.Operation) -> (
     split: WhySplit, trip: Int64
   )? {
     guard isKubernetes, let from = figure.filter[.region].flatMap(outcome.regions.firstIndex) else {
@@ -87,7 +87,7 @@ struct LatencyCauses {
   }
 
   /// Returns the round trip between the regions with these indexes; 0 if one is unknown.
-  private func trip(_ one: Int?, _ other: Int?) -> Int64 {
+  func trip(_ one: Int?, _ other: Int?) -> Int64 {
     guard let one, let other else { return 0 }
     return outcome.roundTrips.dropFirst(one).first?.dropFirst(other).first ?? 0
   }
@@ -104,6 +104,10 @@ struct LatencyCauses {
       let distance = time <= trip &+ trip / 5 ? time : trip
       delay &+= time - distance
       return .init(factor.entry.name, cause(of: factor, time, split), distance)
+    }
+    let conflicts = row == .updateMedian ? outcome.total(.conflicts, filter: figure.filter) : 0
+    if conflicts > split.count / 10 {
+      return parts + [.init("conflicts", "attempts that are repeated after a conflict", nil, delay)]
     }
     return parts + [.init("delays on the way", causeOfDelay(delay), delay)]
   }

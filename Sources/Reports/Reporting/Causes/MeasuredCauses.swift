@@ -15,7 +15,8 @@ struct MeasuredCauses {
   init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
     let slow: [(ScoreRow, Int64)] = [
-      (.writeMedian, 20_000_000), (.updateMedian, 20_000_000), (.writeTail, 500_000_000),
+      (.callMedian, 20_000_000), (.writeMedian, 20_000_000), (.updateMedian, 20_000_000),
+      (.writeTail, 500_000_000),
       (.readMedian, 20_000_000), (.keepAliveMedian, 20_000_000), (.rollout, 1_000_000_000),
     ]
     let rows = card.harms + slow.filter { card[$0]?.value ?? 0 > $1 }.map(\.0)
@@ -91,6 +92,7 @@ struct MeasuredCauses {
     case .callDowntime:
       card.mainCallOutage.flatMap { callDowntime($0.downtime) } ?? failedCalls(row, figure)
     case .callsFailed: failedCalls(row, figure)
+    case .callMedian: slowCall(figure)
     case .dataLoss: data.breakdown
     case .apiDowntime where figure.metric == .unserved: downtime(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
@@ -116,14 +118,18 @@ struct MeasuredCauses {
     figure.region.map { " in \(outcome.withoutProvider($0))" } ?? ""
   }
 
+  /// Returns the etcd cluster whose downtime `figure` is, since a region's clients can use several.
+  func cluster(of figure: ScoreFigure) -> String? {
+    outcome.runs[figure.worstRun].wholeRunRecords(.unserved).first {
+      $0.labels.matches(figure.filter) && $0.scalar == figure.value
+    }?.labels[.cluster]
+  }
+
   private func downtime(_ figure: ScoreFigure) -> Breakdown? {
     let records = outcome.runs[figure.worstRun].wholeRunRecords(.downtimeStage).filter {
       $0.labels.matches(figure.filter) && $0.labels[.operation] == figure.filter[.operation]
     }
-    // The clients of a region can use several clusters, and the figure is that of the worst one.
-    let cluster = outcome.runs[figure.worstRun].wholeRunRecords(.unserved).first {
-      $0.labels.matches(figure.filter) && $0.scalar == figure.value
-    }?.labels[.cluster]
+    let cluster = cluster(of: figure)
     let facts = ClientExperience(outcome: outcome)
     let parts = DowntimeStage.allCases.compactMap { stage -> Breakdown.Part? in
       let own = records.filter {
@@ -164,7 +170,9 @@ struct MeasuredCauses {
   /// Returns the part for the kubectl commands whose root cause or failure `labels` name.
   private func failedCommands(_ labels: Labels, _ amount: Int64) -> Breakdown.Part {
     let kind = labels[.kind] ?? ""
-    if let blocker = Blocker(rawValue: kind) {
+    if kind == Blocker.partition.rawValue {
+      return .init(kind, "clients that cannot reach etcd's quorum", .faultLength, amount)
+    } else if let blocker = Blocker(rawValue: kind) {
       return blocker.part(amount, cluster: labels[.cluster], in: outcome)
     }
     let isFull =

@@ -36,9 +36,7 @@ struct MeasuredEvents {
     if outcome.settings[.faultDiskDelay] != nil {
       if stall >= 100_000_000, isDiskAtFault, harms.contains(where: { $0.baseline == nil }) {
         found.append(
-          "The slowed-down disk needs up to \(PlainNumber.duration(stall)) for one fsync "
-            + "(`faults.extra`)."
-        )
+          "The slowed-down disk needs up to \(PlainNumber.duration(stall)) for one fsync.")
       }
     } else if elections > 0, let timeout = outcome.duration(ofSetting: .electionTimeout),
       stall >= timeout

@@ -50,7 +50,8 @@ extension Outcome {
       let own = cluster.members.compactMap(regionIndex(ofMember:)).filter { $0 < roundTrips.count }
       return own.flatMap { from in own.map { roundTrips[from][$0] } }
     }
-    guard let trip = trips.max(), trip > (duration(ofSetting: key) ?? .max) / 4 else {
+    // If the clusters have different timeouts, etcd's default stands for them.
+    guard let trip = trips.max(), trip > (duration(ofSetting: key) ?? 1_000_000_000) / 4 else {
       return nil
     }
     return RootCause("\(elections) at a round trip of \(PlainNumber.duration(trip))", key)

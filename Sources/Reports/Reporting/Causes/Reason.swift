@@ -39,7 +39,7 @@ struct Reason: Equatable {
     // The parts of a latency are those of its mean, which the sentence does not give.
     let isOutage =
       breakdown.unit == .nanoseconds && breakdown.row.baseline == nil && !breakdown.row.isNormal
-    let time = PlainNumber.duration(gain, in: PlainNumber.commonScale(for: [total]))
+    let time = Quantity.duration.plainText(gain)
     self.init(
       cause, in: outcome, degree: gain >= total / 2 ? "mainly " : "partly ",
       part: breakdown.hasLead ? "\(time) beyond the other waits" : isOutage ? "\(time) of it" : nil)

@@ -75,7 +75,10 @@ struct RootCause: Equatable {
     if isUpToProvider(in: outcome), outcome.settings[.isManaged] == "true" {
       return "the provider sets this"
     }
-    guard let setting, let key = self.setting(in: outcome) else { return nil }
+    // No operator can choose a slighter fault.
+    guard let setting, let key = self.setting(in: outcome), !key.hasPrefix("faults.") else {
+      return nil
+    }
     guard var value = outcome.settings[setting, of: service], !value.isEmpty else {
       return "`\(key)`"
     }

@@ -10,7 +10,7 @@ struct ChartPanel {
     /// The index of `outcome` in the report.
     var scenario: Int
     var filter: Labels = .none
-    /// A scenario's letter or a region's name; empty for the only curve.
+    /// The name of a scenario or region; empty for the only curve.
     var name: String
     var pen: CurvePen
   }
@@ -64,18 +64,13 @@ struct ChartPanel {
       titleSuffix: isPooled ? " of all regions" : "",
       sources: outcomes.enumerated().map {
         CurveSource(
-          outcome: $1, scenario: $0, name: outcomes.count > 1 ? letter($0) : "", pen: CurvePen($0))
+          outcome: $1, scenario: $0, name: outcomes.count > 1 ? outcomes.shortNames[$0] : "",
+          pen: CurvePen($0))
       })
   }
 }
 
 extension ReportFrame {
-
-  /// Returns the lines that say which scenario each letter stands for; none for a single scenario.
-  func scenarioLegend(_ outcomes: [Outcome]) -> [Line] {
-    let items = outcomes.indices.flatMap(outcomes.scenarioHeading).flatMap(\.spans)
-    return items.isEmpty ? [] : folded(items, to: options.width)
-  }
 
   /// Returns the label at the end of one of `count` curves, followed by the curve's plot character
   /// (such as `*`) if there are several curves and no braille.

@@ -12,9 +12,8 @@ struct DistributionChart {
 
   private typealias Curve = (source: ChartPanel.CurveSource, histogram: Histogram)
 
-  /// Returns one plot for each panel, all on the same axes. With `rows`, they have that height and
-  /// no legend.
-  func lines(rows: Int? = nil) -> [Line] {
+  /// Returns one plot for each panel, all on the same axes.
+  func lines() -> [Line] {
     let panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by).map { panel in
       let curves = panel.sources.map {
         ($0, $0.outcome.histogram(metric, filter: Labels($0.filter.pairs + filter.pairs)))
@@ -27,7 +26,7 @@ struct DistributionChart {
     let axis = LogAxis(covering: all.map { max($0.min, 1) } + ends)
     let plot = TerminalPlot(frame, right: panels.flatMap { endLabels($0.curves, ranks) })
     let height =
-      rows ?? frame.rowsPerPlot(plotCount: panels.count, otherLines: 4 * panels.count + 1)
+      frame.rowsPerPlot(plotCount: panels.count, otherLines: 4 * panels.count + 1)
     let blocks = panels.map { titleSuffix, curves -> [Line] in
       guard frame.draws else {
         return titleLines(titleSuffix)
@@ -52,7 +51,7 @@ struct DistributionChart {
         + plot.lines(drawn, ticks: kind == .cdf ? percents : axis.ticks, rows: height)
         + plot.xAxisLines(kind == .cdf ? axis.ticks : ranks.ticks.reversed())
     }
-    return joined(blocks) + (rows == nil && !blocks.isEmpty ? frame.scenarioLegend(outcomes) : [])
+    return joined(blocks)
   }
 
   private func titleLines(_ titleSuffix: String) -> [Line] {
@@ -76,7 +75,7 @@ struct DistributionChart {
   }
 
   /// Returns the share of the samples in each of `count` equal parts of `axis`.
-  private func sampleShares(_ histogram: Histogram, _ axis: LogAxis, binCount count: Int)
+  static func sampleShares(_ histogram: Histogram, _ axis: LogAxis, binCount count: Int)
     -> [Double]
   {
     var bins = [Double](repeating: 0, count: count)
@@ -92,7 +91,7 @@ struct DistributionChart {
     -> [Double]
   {
     var sum = 0.0
-    return sampleShares(histogram, axis, binCount: count).map { share in
+    return Self.sampleShares(histogram, axis, binCount: count).map { share in
       sum = min(1, sum + share)
       return sum
     }
@@ -102,7 +101,7 @@ struct DistributionChart {
   private func histogramBars(_ curves: [Curve], _ axis: LogAxis, _ plot: TerminalPlot, rows: Int)
     -> [Line]
   {
-    let shares = curves.map { sampleShares($0.histogram, axis, binCount: plot.columns) }
+    let shares = curves.map { Self.sampleShares($0.histogram, axis, binCount: plot.columns) }
     let (top, rows) = (shares.joined().max() ?? 1, max(2, rows / curves.count))
     return zip(curves, shares).flatMap { curve, shares in
       (0..<rows).reversed().map { row in

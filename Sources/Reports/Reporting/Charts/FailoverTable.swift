@@ -14,7 +14,7 @@ struct FailoverTable {
       for title in ["median", "slowest"] { table.add(.number(title, preferred: 10)) }
     } else {
       for name in outcomes.pageNames {
-        table.add(.init(title: name.letter, preferred: 10, style: name.style, pageName: name))
+        table.add(.init(title: name.text, preferred: 10, style: name.style, pageName: name))
       }
     }
     for stage in FailoverStage.allCases {

@@ -5,63 +5,92 @@ import FedsimText
 /// The chart of what a headline is about: what works during an outage, or the replication lag.
 struct StoryChart {
   private struct Curve {
-    /// The letter of the scenario, or the name of the region.
+    /// The name of the design or cluster, and that of the region; either can be empty.
     var owner: String
-    /// What is measured: "calls", "requests" or "pods"; empty for the lag.
-    var noun: String
+    var region: String
     var style: Int
     var series: SeriesRecord
-
-    var name: String { [owner, noun].filter { !$0.isEmpty }.joined(separator: " ") }
   }
 
   private let outcomes: [Outcome]
   private let runs: [SeedResult]
   private let isLag: Bool
-  private var curves: [Curve] = []
+  /// The curves of each thing that is measured, with its title.
+  private var groups: [(title: String, curves: [Curve])] = []
   /// The stages of the recovery of a single scenario; nil if they were not measured.
-  private let recovery: Breakdown?
+  let recovery: Breakdown?
 
-  /// Fails if nothing failed and replication does not lag.
+  /// Fails if nothing failed and replication does not lag, or if all designs fare alike.
   init?(_ outcomes: [Outcome], _ causes: [MeasuredCauses]) {
+    guard !outcomes.contains(where: \.runs.isEmpty) else { return nil }
     let harms = causes.flatMap(\.card.harms)
-    let outages: [ScoreRow] = [
-      .callDowntime, .callsFailed, .apiDowntime, .requestsFailed, .podsMissingFor,
+    let loads = outcomes[0].labelValues(.load, of: .callsOffered)
+    let isPooled = loads.contains { outcomes[0].settings[.calledService, of: $0] != nil }
+    let kinds: [(title: String, rows: [ScoreRow], series: (SeedResult) -> [SeriesRecord])] = [
+      (
+        "Successful calls\(isPooled ? " of all services" : "")", [.callsFailed],
+        { Self.successes(in: $0, ofCalls: true) }
+      ),
+      (
+        "Successful API requests", [.apiDowntime, .requestsFailed],
+        { Self.successes(in: $0, ofCalls: false) }
+      ),
+      ("Running pods", [.podsMissingFor], { [Self.pods(in: $0)].compactMap(\.self) }),
+      ("Replication lag (log scale)", [.lagMedian, .lagLongest], Self.lags),
     ]
-    isLag = !harms.contains(where: outages.contains)
-    guard !isLag || harms.contains(.lagMedian) || harms.contains(.lagLongest),
-      !outcomes.contains(where: \.runs.isEmpty)
-    else { return nil }
-    self.outcomes = outcomes
+    let outages = kinds.dropLast().filter { $0.rows.contains(where: harms.contains) }
     let recovery =
       causes.count > 1
-      ? nil : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.parts.count > 1 }
-    self.recovery = recovery
+      ? nil
+      : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.gain < $0.total / 100 * 98 }
+    (self.outcomes, self.recovery, isLag) = (outcomes, recovery, outages.isEmpty)
     runs = causes.map { causes in
-      causes.outcome.runs[
-        recovery?.recoveryRun ?? causes.card.harms.first.flatMap { causes.card[$0]?.worstRun } ?? 0]
+      causes.outcome.runs[causes.card.harms.first.flatMap { causes.card[$0]?.worstRun } ?? 0]
     }
-    let showsRequests = harms.contains(.apiDowntime) || !harms.contains(.podsMissingFor)
-    for (index, (outcome, run)) in zip(outcomes, runs).enumerated() {
-      let showsCalls = harms.contains(.callsFailed) && causes[index].card[.callsFailed] != nil
-      let all = isLag ? Self.lags(in: run) : Self.successes(in: run, ofCalls: showsCalls)
-      let shown = all.prefix(
-        !isLag && !showsCalls && !showsRequests ? 0 : outcomes.count > 1 ? 1 : 3)
-      curves += shown.enumerated().map { number, series in
-        let region = outcome.withoutProvider(series.labels[.region] ?? series.labels[.to] ?? "")
-        let noun = isLag ? "" : showsCalls ? "calls" : "requests"
-        return outcomes.count > 1
-          ? Curve(owner: letter(index), noun: noun, style: index, series: series)
-          : Curve(owner: region, noun: noun, style: number, series: series)
+    func rank(_ rows: [ScoreRow]) -> Double {
+      causes.flatMap { rows.map($0.card.severity) }.max() ?? 0
+    }
+    for kind in isLag ? kinds.suffix(1) : outages.sorted(by: { rank($0.rows) > rank($1.rows) })
+    where groups.count < 2 && kind.rows.contains(where: harms.contains) {
+      let measured = causes.indices.filter { index in
+        kind.rows.contains { causes[index].card[$0] != nil }
       }
-      if !isLag, harms.contains(.podsMissingFor), let pods = Self.pods(in: run) {
-        curves.append(
+      var curves = measured.flatMap { index in
+        kind.series(runs[index]).prefix(outcomes.count > 1 || !groups.isEmpty ? 1 : 3).map {
           Curve(
-            owner: outcomes.count > 1 ? letter(index) : "", noun: "pods",
-            style: outcomes.count > 1 ? index : shown.count, series: pods))
+            owner: outcomes.count > 1 ? outcomes.shortNames[index] : "",
+            region: outcomes[index].withoutProvider($0.labels[.region] ?? $0.labels[.to] ?? ""),
+            style: index, series: $0)
+        }
       }
+      if kind.rows[0] == .apiDowntime, let clusters = curvesOfClusters(causes[0].card) {
+        groups.append(("Time in which each cluster serves", clusters))
+        continue
+      }
+      let regions = curves.map(\.region).filter { !$0.isEmpty }.distinct
+      if regions.count == 1 { for index in curves.indices { curves[index].region = "" } }
+      groups.append((kind.title + (regions.count == 1 ? " in \(regions[0])" : ""), curves))
+      let strips = curves.map { heights(of: $0.series, count: 60) }
+      let losses = strips.map { $0.reduce(0) { $0 + 1 - ($1 ?? 1) } }
+      let gaps = strips.map { zip($0, strips[0]).reduce(0) { $0 + abs(($1.0 ?? 1) - ($1.1 ?? 1)) } }
+      let differs = gaps.max() ?? 0 > (losses.max() ?? 0) / 8
+      if curves.isEmpty || measured.count > 1 && !differs { groups.removeLast() }
     }
-    if curves.isEmpty { return nil }
+    if groups.isEmpty { return nil }
+  }
+
+  /// Returns the uptime of the worst independent etcd clusters of a single scenario, in its worst
+  /// region; nil if it has only one.
+  private func curvesOfClusters(_ card: Scorecard) -> [Curve]? {
+    let (run, names) = (runs[0], outcomes[0].labelValues(.cluster, of: .unserved))
+    guard outcomes.count == 1, names.count > 1, !outcomes[0].hasFederation, !run.downtimes.isEmpty,
+      card[.apiDowntime]?.metric == .unserved, let full = run.fullShare()
+    else { return nil }
+    let worst = run.wholeRunRecords(.unserved).sorted { $0.scalar > $1.scalar }.map(\.labels)
+    return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
+      let periods = run.downPeriods(of: .unserved, worst.first { $0[.cluster] == name } ?? .none)
+      return Curve(owner: name, region: "", style: 0, series: full.withoutSuccess(during: periods))
+    }
   }
 
   /// Returns the longest lag of each receiving region, the worst first.
@@ -105,7 +134,10 @@ struct StoryChart {
 
   /// Returns the share of the pods that run; nil if the run has no pods.
   private static func pods(in run: SeedResult) -> SeriesRecord? {
-    if let capacity = run.lowestCapacity { return capacity }
+    if var capacity = run.lowestCapacity {
+      capacity.labels = .none
+      return capacity
+    }
     guard let total = run.number(.podsTotal), total > 0 else { return nil }
     guard var stopped = run.stoppedPods else {
       return run.number(.podsStopped) == 0 ? run.fullShare() : nil
@@ -114,92 +146,45 @@ struct StoryChart {
     return stopped
   }
 
-  private var title: String {
-    let nouns = curves.map(\.noun).distinct.map {
-      $0 == "pods" ? "running pods" : "successful \($0)"
-    }
-    let notes =
-      (isLag ? ["log scale"] : []) + (outcomes.count > 1 ? ["worst region"] : [])
-      + (outcomes.count == 1 && outcomes[0].runs.count > 1 ? ["seed \(runs[0].seed)"] : [])
-    return (isLag ? "longest replication lag" : nouns.listed).capitalizedFirst + " over time"
-      + (notes.isEmpty ? "" : " (\(notes.joined(separator: ", ")))")
-  }
-
   private var lagAxis: LogAxis {
-    LogAxis(covering: curves.flatMap(\.series.values).compactMap(\.self))
-  }
-
-  /// The stages of the recovery that take at least a fiftieth of it, on the time axis of the run.
-  private var stages: [(title: String, start: Int64, end: Int64)] {
-    let starts = runs[0].timeline.filter(\.startsDisruption).map(\.time).distinct
-    guard let recovery, var time = recovery.recoveryStart ?? (starts.count == 1 ? starts[0] : nil)
-    else { return [] }
-    return recovery.parts.map { part in
-      defer { time &+= part.amount }
-      return (title: part.title, start: time, end: time &+ part.amount)
-    }.filter { $0.end &- $0.start >= recovery.total / 50 }.prefix(9).map(\.self)
-  }
-
-  /// The number, the name and the length of each stage.
-  private var stageLegend: [String] {
-    let scale = PlainNumber.commonScale(for: stages.map { $0.end &- $0.start })
-    return stages.enumerated().map {
-      "\($0 + 1) \($1.title) \(PlainNumber.duration($1.end &- $1.start, in: scale))"
-    }
+    LogAxis(covering: groups.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self))
   }
 
   /// One run for each different set of faults, with the title of its lanes.
   private var faultRuns: [(title: String, run: SeedResult)] {
     if outcomes.haveSameTimeline { return [("faults", runs[0])] }
-    return runs.enumerated().map { ("\(letter($0)) faults", $1) }
+    return runs.enumerated().map { (outcomes.shortNames[$0], $1) }
   }
 
-  /// Returns the chart for a terminal, with a plot of `rows` rows. More than four curves would hide
-  /// each other, so each of them then gets a strip.
-  func lines(rows: Int, in frame: ReportFrame) -> [Line] {
-    let usesStrips = curves.count > 4
-    let labels = curves.indices.map {
-      usesStrips
-        ? curves[$0].name
-        : frame.curveEndLabel(curves[$0].name, pen: CurvePen($0), curveCount: curves.count)
+  /// Returns the chart for a terminal, with a strip for each curve. The lowest bar means zero.
+  func lines(in frame: ReportFrame) -> [Line] {
+    guard frame.draws else { return [] }
+    func labels(_ curve: Curve) -> (left: String, right: String) {
+      let peak = isLag ? "up to \(Quantity.duration.plainText(curve.series.highest))" : nil
+      return curve.owner.isEmpty ? (curve.region, peak ?? "") : (curve.owner, peak ?? curve.region)
     }
-    let plot = TerminalPlot(frame, left: ["recovery"], right: labels)
-    let (time, axis, stages) = (
-      TimeAxis(duration: outcomes.longestDuration, columns: plot.columns), lagAxis, stages
-    )
-    var lines = frame.titleLines(title)
-    if usesStrips {
-      lines += curves.map { curve in
-        let cells = heights(of: curve.series, count: plot.columns, axis).map {
-          frame.charset.verticalBar(eighths: Int(($0 ?? 0) * 8))
+    let all = groups.flatMap(\.curves).map(labels)
+    let plot = TerminalPlot(frame, left: all.map(\.left), right: all.map(\.right))
+    let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
+    let strips = groups.flatMap { title, curves in
+      frame.titleLines(title)
+        + curves.map { curve in
+          let cells = heights(of: curve.series, count: plot.columns).map {
+            frame.charset.verticalBar(eighths: $0.map { 1 + Int($0 * 7) } ?? 0)
+          }
+          let (left, right) = labels(curve)
+          return plot.labeledRow(left, String(cells), right, style: .series(curve.style))
         }
-        return plot.labeledRow("0-100%", String(cells), curve.name, style: .series(curve.style))
-      }
-    } else {
-      let drawn = curves.indices.map {
-        TerminalPlot.Curve(
-          heights: heights(of: curves[$0].series, count: plot.dotColumns, axis),
-          pen: CurvePen($0, style: .series(curves[$0].style)), label: labels[$0])
-      }
-      lines += plot.lines(
-        drawn, ticks: isLag ? axis.ticks : [AxisTick(1, "100%"), AxisTick(0, "0%")],
-        rows: max(rows, curves.count))
     }
-    for (title, run) in faultRuns {
-      lines += FaultLanes(axis: time, run: run).lanes().map { plot.labeledRow(title, $0) }
+    let faults = faultRuns.flatMap { title, run in
+      FaultLanes(axis: time, run: run).lanes().map { plot.labeledRow(title, $0) }
     }
-    guard !stages.isEmpty else { return lines + plot.xAxisLines(time.ticks) }
-    var bar = [Character](repeating: " ", count: plot.columns)
-    for (index, stage) in stages.enumerated() {
-      for column in time.column(stage.start)...max(time.column(stage.start), time.column(stage.end))
-      { bar[column] = Character("\(index + 1)") }
-    }
-    return lines + [plot.labeledRow("recovery", String(bar))] + plot.xAxisLines(time.ticks)
-      + folded(stageLegend, to: frame.options.width)
+    return strips + faults + plot.xAxisLines(time.ticks)
   }
 
   /// Returns the height of `series`, from 0 to 1, at each of `count` points of the time axis.
-  private func heights(of series: SeriesRecord, count: Int, _ axis: LogAxis) -> [Double?] {
+  private func heights(of series: SeriesRecord, count: Int) -> [Double?] {
+    let axis = lagAxis
     var flipped = series
     // The worst value of a column is the highest lag, but the lowest share.
     if !isLag {
@@ -211,52 +196,41 @@ struct StoryChart {
       }
   }
 
-  /// The chart for a web page.
-  var pageChart: LineChart {
+  /// The charts for a web page: one of the first thing that is measured for each design, or of
+  /// each such thing for a single scenario.
+  var pageCharts: [ReportBlock] {
     let (duration, axis) = (Double(max(1, outcomes.longestDuration)), lagAxis)
-    let lines = curves.map { curve in
-      let points = heights(of: curve.series, count: 240, axis).enumerated().map { index, height in
-        height.map { LineChart.Point(x: Double(index) / 239, y: $0) }
-      }
-      return LineChart.Curve(
-        name: BadgedName(curve.name, style: .series(curve.style)), points: points,
-        isDashed: curve.noun == "pods")
-    }
-    let faults = runs[0].timeline.filter(\.startsDisruption).prefix(8).map { start in
-      ReplayView.Interval(
-        from: Double(start.time) / duration,
-        to: runs[0].endTime(of: start).map { Double($0) / duration } ?? 1,
-        label: "", kind: .fault)
-    }
     let ticks =
       isLag
       ? axis.powersOfTen.map { AxisTick(axis.position($0), Quantity.duration.shortText($0)) }
-      : [0, 50, 100].map { AxisTick(Double($0) / 100, "\($0)%") }
-    return LineChart(
-      title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
-      yTicks: ticks,
-      curves: lines, height: 170, bands: faults, lanes: pageLanes(duration: duration),
-      note: stageLegend.isEmpty ? "" : "Recovery: \(stageLegend.joined(separator: ", ")).")
-  }
-
-  /// Returns the labeled bars of the faults and of the stages of the recovery.
-  private func pageLanes(duration: Double) -> [ReplayView.Lane] {
-    let faults = faultRuns.flatMap { title, run in
-      let intervals = run.timeline.filter(\.startsDisruption).map { start in
+      : [0, 100].map { AxisTick(Double($0) / 100, "\($0)%") }
+    let panels =
+      outcomes.count == 1
+      ? groups
+      : groups[0].curves.map {
+        ("\(groups[0].title)\($0.region.isEmpty ? "" : " in \($0.region)"): \($0.owner)", [$0])
+      }
+    return panels.map { title, curves in
+      let run = runs[curves[0].style]
+      let faults = run.timeline.filter(\.startsDisruption).map { start in
         ReplayView.Interval(
           from: Double(start.time) / duration,
           to: run.endTime(of: start).map { Double($0) / duration } ?? 1, label: start.text,
           kind: start.kind == .faultStarted ? .fault : .step)
       }
-      return ReplayView.Lane.packing(intervals, title: faultRuns.count > 1 ? title : "")
+      let lines = curves.enumerated().map { number, curve in
+        let points = heights(of: curve.series, count: 240).enumerated().map { index, height in
+          height.map { LineChart.Point(x: Double(index) / 239, y: $0) }
+        }
+        let name = curve.owner.isEmpty ? curve.region : curve.owner
+        return LineChart.Curve(
+          name: BadgedName(name, style: .series(curve.style + number)), points: points)
+      }
+      return .lineChart(
+        LineChart(
+          title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
+          yTicks: ticks, curves: lines, height: 100, bands: Array(faults.prefix(8)),
+          lanes: ReplayView.Lane.packing(faults, title: "")))
     }
-    let recovery = stages.enumerated().map { index, stage in
-      let (from, to) = (Double(stage.start) / duration, Double(stage.end) / duration)
-      let label = "\(index + 1) \(stage.title)"
-      let fits = to - from >= SVGLayout.textWidth(label) / SVGLayout.phoneWidth
-      return ReplayView.Interval(
-        from: from, to: to, label: fits ? label : "\(index + 1)", kind: .stage)
-    }
-    return faults + (recovery.isEmpty ? [] : [ReplayView.Lane(title: "", intervals: recovery)])
   }
 }

@@ -42,17 +42,6 @@ struct TerminalCharts {
     }
   }
 
-  /// Returns the latency chart of a report without an outage, with a plot of `rows` rows: the
-  /// timeline if a fault or an operator step happened, and otherwise the percentiles.
-  func latencyChart(rows: Int) -> [Line] {
-    // The API's latency, which the headline states, has no series over time.
-    if let chart = apiChart(.percentiles) { return chart.lines(rows: rows) }
-    guard let metric = metrics.first else { return [] }
-    let hasEvents = (runs ?? []).contains { $0.timeline.contains(where: \.startsDisruption) }
-    let lines = hasEvents ? timelineChart(of: metric)?.lines(rows: rows) ?? [] : []
-    return lines.isEmpty ? distributionChart(.percentiles, of: metric).lines(rows: rows) : lines
-  }
-
   /// The durations to draw: those that the user named, or else the latency of each kind of request.
   private var metrics: [Metric] {
     func durationMetricsWithData(_ metrics: [Metric]) -> [Metric] {

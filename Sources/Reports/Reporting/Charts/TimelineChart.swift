@@ -16,9 +16,7 @@ struct TimelineChart {
     left: String, cells: (TimeAxis) -> [String], right: String, style: Style
   )
 
-  /// Returns the whole chart. With `rows`, returns only one plot of that height, the failures and
-  /// the faults.
-  func lines(rows: Int? = nil) -> [Line] {
+  func lines() -> [Line] {
     var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
     if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
       panels = [ChartPanel.curvePerScenario(outcomes, metric)]
@@ -26,12 +24,12 @@ struct TimelineChart {
     let sources =
       panels.count == 1 ? panels[0].sources : ChartPanel.curvePerScenario(outcomes, metric).sources
     let plots = panels.map(restrictedToSlowestRegion).flatMap {
-      self.plots(of: $0, isBrief: rows != nil || panels.count > 1)
+      self.plots(of: $0, isBrief: panels.count > 1)
     }
     guard frame.draws else {
       return joined(plots.map { frame.titleLines($0.title + seedSuffix) + maximaTable($0.curves) })
     }
-    let lanes = rowsBelowPlot(sources, isBrief: rows != nil)
+    let lanes = rowsBelowPlot(sources)
     let plot = TerminalPlot(
       frame, left: lanes.map(\.left),
       right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.right))
@@ -41,9 +39,8 @@ struct TimelineChart {
     let below =
       lanes.flatMap { lane in
         lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
-      } + plot.xAxisLines(time.ticks) + (rows == nil ? legend : [])
-    let height =
-      rows ?? frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
+      } + plot.xAxisLines(time.ticks) + legend
+    let height = frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
         TerminalPlot.Curve(
@@ -131,9 +128,8 @@ struct TimelineChart {
 
   // MARK: Lanes
 
-  /// Returns the rows below the plot for throughput, failures, faults and leaders. With `isBrief`,
-  /// returns only failures and faults.
-  private func rowsBelowPlot(_ sources: [CurveSource], isBrief: Bool) -> [RowBelowPlot] {
+  /// Returns the rows below the plot for throughput, failures, faults and leaders.
+  private func rowsBelowPlot(_ sources: [CurveSource]) -> [RowBelowPlot] {
     let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
     let failures = sources.compactMap { source -> RowBelowPlot? in
       guard var series = series(showsEndUsers(source) ? .callOKRatio : .okRatio, .value, of: source)
@@ -150,7 +146,6 @@ struct TimelineChart {
       let name = isShared ? "" : source.name
       return ("faults", { FaultLanes(axis: $0, run: run).lanes() }, name, .plain)
     }
-    guard !isBrief else { return failures + faults }
     let rates = scenarios.compactMap { source -> RowBelowPlot? in
       if showsEndUsers(source) {
         return runs[source.scenario].lowestCapacity.map { series in
@@ -214,7 +209,7 @@ struct TimelineChart {
     let isForUsers = metric == .callLatency && outcomes.allSatisfy { $0.hasData(.readyCapacity) }
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
     let items = ["A full bar is \(full) or 100% failed or down.", "? marks no leader."]
-    return frame.scenarioLegend(outcomes) + folded(items, to: frame.options.width, gap: 1)
+    return folded(items, to: frame.options.width, gap: 1)
   }
 
   /// Returns the highest value of each curve in each tenth of the run.

@@ -25,7 +25,7 @@ struct TrafficTable {
         price.map { [Self.cost(ofBytes: Int128(bytes[kinds.count]) * 30, price: $0)] } ?? []
       var column = ReportTable.Column(title: "bytes", preferred: 12)
       if outcomes.count > 1 {
-        (column.title, column.style) = ("\(letter(index)) bytes", .series(index))
+        (column.title, column.style) = ("\(outcomes.shortNames[index]) bytes", .series(index))
       }
       table.add(column, bytes.map { $0 == 0 ? "-" : Quantity.bytes.text($0) } + cost)
       // There is no room for the messages of more than two scenarios.

@@ -15,18 +15,22 @@ struct ComparisonTable {
 
   private var outcomes: [Outcome] { comparison.outcomes }
   private var rows: [Comparison.Row] { comparison.rows.filter { !$0.measure.poolsStages } }
+  private var names: [String] { outcomes.shortNames }
   private var isPair: Bool { outcomes.count == 2 }
   private var interval: String { intervalTitle(seeds: outcomes.pairedSeeds.count) }
 
   /// The meanings of the signs in the table.
   var legend: [String] {
-    ["÷n: \(isPair ? "B" : "it") is n times lower", "×n: n times higher", "~: no clear difference"]
+    [
+      "÷n: \(isPair ? names[1] : "it") is n times lower", "×n: n times higher",
+      "~: no clear difference",
+    ]
   }
 
   /// Returns the text of `--chart table`: the scenarios, the seeds, the table and its legend.
   func lines() -> [Line] {
     guard !rows.isEmpty else { return [Line("No metric has data.")] }
-    var lines = outcomes.indices.flatMap(scenarioLines) + frame.wrapped(seeds)
+    var lines = (outcomes.descriptions + [seeds]).flatMap { frame.wrapped($0) }
     if outcomes.common(\.loadSignature) == nil {
       lines += frame.wrapped(
         "Warning: the scenarios differ in load or duration, so their ratios can mislead.", .bad)
@@ -40,13 +44,13 @@ struct ComparisonTable {
     for index in outcomes.indices {
       let (width, gap) = (isPair ? 10 + index : 9, frame.isWide && isPair && index > 0 ? 2 : 1)
       table.add(
-        .init(title: "\(letter(index)) median", preferred: width, gap: gap, style: .series(index)),
+        .init(title: "\(names[index]) median", preferred: width, gap: gap, style: .series(index)),
         rows.map { $0.median(index) })
       if frame.isWide {
         let column: ReportTable.Column =
           isPair
           ? .text("[\(interval)]", preferred: 14, priority: 5)
-          : .text("[\(letter(index)) \(interval)]", priority: 8)
+          : .text("[\(names[index]) \(interval)]", priority: 8)
         table.add(column, rows.map { $0.scale.bracketed($0.values[index].interval) })
       }
       if index > 0 { addChangeColumns(ofScenario: index, to: &table) }
@@ -62,11 +66,11 @@ struct ComparisonTable {
   /// Appends the columns that compare a scenario with the baseline: ratio, interval and verdict.
   private func addChangeColumns(ofScenario index: Int, to table: inout ReportTable) {
     let (changes, isMarkdown) = (rows.map { $0.changes[index - 1] }, frame.format == .markdown)
-    let prefix = isPair || isMarkdown ? "" : "\(letter(index)) "
+    let prefix = isPair || isMarkdown ? "" : "\(names[index]) "
     table.add(
-      .number("\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3), changes.map(\.text))
+      .number("\(prefix)change", preferred: 7, priority: isPair ? 0 : 3), changes.map(\.text))
     let title =
-      !prefix.isEmpty ? "\(prefix)vs A, \(interval)" : frame.isWide ? "[\(interval)]" : interval
+      !prefix.isEmpty ? "\(prefix)change, \(interval)" : frame.isWide ? "[\(interval)]" : interval
     var column = ReportTable.Column(
       title: title, alignment: isMarkdown ? .right : .left, priority: 3)
     if isPair { (column.preferred, column.gap, column.priority) = (12, 2, 6) }
@@ -85,20 +89,6 @@ struct ComparisonTable {
     return item.map { Span($0.verdictText.short, $0.style) } ?? Span("")
   }
 
-  /// Returns the letter, the name and the description of a scenario.
-  private func scenarioLines(_ index: Int) -> [Line] {
-    let outcome = outcomes[index]
-    let width = min(outcomes.map(\.name).width, frame.isNarrow ? 12 : 24)
-    let (baseline, indent) = (index == 0 ? "      (baseline)" : "", width + 6)
-    let fits = indent + outcome.summary.columns + baseline.columns <= frame.width
-    let parts =
-      fits ? [outcome.summary + baseline] : outcome.summary.wrapped(to: frame.width - indent)
-    var first = Line(letter(index), .series(index))
-    first.append("  " + outcome.name.cut(to: width).paddedRight(to: width))
-    first.append("   " + (parts.first ?? ""))
-    return [first] + parts.dropFirst().map { Line(String(repeating: " ", count: indent) + $0) }
-  }
-
   /// The seeds, the duration and faults that all scenarios share, and the digests.
   private var seeds: String {
     var parts = ["Paired seeds \(seedText(outcomes.pairedSeeds))"]
@@ -106,7 +96,7 @@ struct ComparisonTable {
       parts.append("\(Quantity.duration.text(duration)) simulated each")
     }
     if outcomes.haveSameFaults { parts += outcomes[0].faults.map(\.textWithTimes) }
-    let digests = outcomes.enumerated().map { "\(letter($0)) \($1.digestText.prefix(12))" }
+    let digests = outcomes.enumerated().map { "\(names[$0]) \($1.digestText.prefix(12))" }
     return parts.joined(separator: ", ") + ", digests " + digests.joined(separator: " ")
   }
 }

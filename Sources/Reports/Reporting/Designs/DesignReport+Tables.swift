@@ -61,7 +61,7 @@ extension DesignReport {
 
   /// Returns the figures of a row, in which the worst stand out if any other is clearly better.
   private func cells(of columns: [DesignAssessment], in row: ScoreRow) -> [Span] {
-    let texts = row.texts(ofFigures: columns.map { $0.card[row] }, as: .compactCell)
+    let texts = row.texts(of: columns.map { $0.card[row].map(\.value) ?? 0 })
     return zip(columns, texts).map { design, text in
       guard let figure = design.card[row] else {
         return Span(design.isCovered ? "n/a" : "not tried", .faint)
@@ -70,7 +70,9 @@ extension DesignReport {
         figure.value == nil
         || columns.contains { isWorse(design, than: $0, in: row) }
           && !columns.contains { isWorse($0, than: design, in: row) }
-      let bound = figure.isUnrecovered && figure.value != nil ? "over " + text.dropLast() : text
+      let bound =
+        figure.isUnrecovered && figure.value != nil
+        ? "over " + text : figure.isUnanswered ? "no answer" : text
       return Span(bound, isWorst ? .harm : .plain)
     }
   }

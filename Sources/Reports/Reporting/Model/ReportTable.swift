@@ -14,8 +14,6 @@ package struct ReportTable {
     var priority: Int = 0
     /// The style of the title on a terminal.
     var style: Style = .plain
-    /// Whether the column only repeats another one, so that a narrow terminal may leave it out.
-    var isOptional: Bool = false
     /// The heading in HTML; nil to use `title`. The style `good` highlights the whole column.
     var pageName: BadgedName?
 

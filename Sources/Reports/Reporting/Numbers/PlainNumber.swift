@@ -14,11 +14,7 @@ package enum PlainNumber {
 
   /// Returns the one unit in which to give all of `times`.
   static func commonScale(for times: [Int64]) -> Quantity.Scale {
-    let minute: Int64 = 60_000_000_000
     guard let range = times.filter({ $0 > 0 }).range else { return scale(for: 1_000_000) }
-    if range.lowerBound >= 10 * minute || times.allSatisfy({ $0 % minute == 0 }) {
-      return Quantity.Scale(name: "min", size: minute)
-    }
     let (low, high) = (range.lowerBound, range.upperBound)
     let isLong = high >= 10_000_000_000 && low >= 10_000_000
     return scale(for: isLong ? high : max(low, min(high, 1_000_000)))

@@ -111,6 +111,16 @@ enum Quantity: Hashable, Sendable {
     scale(for: [value], unit: unit).text(value)
   }
 
+  /// Returns `value` as a first screen writes it, with two or three digits.
+  func plainText(_ value: Int64) -> String {
+    guard value > 0 else { return value == 0 ? "none" : text(value) }
+    return switch self {
+    case .duration: PlainNumber.duration(value, in: PlainNumber.commonScale(for: [value]))
+    case .ratio where value < 990_000: PlainNumber.share(value)
+    default: shortText(value)
+    }
+  }
+
   /// Returns `value` in the unit that suits it and without trailing zeros, as axes show it.
   func shortText(_ value: Int64) -> String { scale(for: [value]).shortText(value) }
 }

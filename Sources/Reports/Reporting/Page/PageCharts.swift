@@ -25,7 +25,7 @@ struct PageCharts {
       LineChart.Curve(
         name: name,
         points: values.enumerated().map { .init(x: Double($0) / 200, y: axis.position($1)) },
-        endLabel: values.last.map { "\(name.letter) \(PlainNumber.duration($0))" } ?? "")
+        endLabel: values.last.map { PlainNumber.duration($0) } ?? "")
     }
     let chart = LineChart(
       title: "\(metric.entry.title.capitalizedFirst), all regions and the whole run"

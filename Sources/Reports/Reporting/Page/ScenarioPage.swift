@@ -19,14 +19,15 @@ struct ScenarioPage {
   // MARK: Cover
 
   var cover: PageCover {
-    var text = summary.verdict(causes: 4)
+    let screen = FirstScreen(report, summary, frame)
+    var text = screen.verdict
     text.alerts.removeAll { $0 == summary.interruption }
     var cover = PageCover(
       title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
       alerts: [summary.interruption].compactMap(\.self),
-      summary: [text.lead], isLeadEmphasized: true, tiles: summary.table.keyFigures,
-      pictures: (storyChart.map { [.lineChart($0.pageChart)] }
-        ?? PageCharts(outcomes: outcomes).percentiles) + text.details,
+      summary: [text.lead], isLeadEmphasized: true,
+      pictures: text.details
+        + (screen.story?.pageCharts ?? PageCharts(outcomes: outcomes).percentiles) + screen.figures,
       footer: outcomes.pageFooter)
     if judgements.violationCount > 0 {
       let count = counted(judgements.violationCount, "invariant violation")
@@ -38,11 +39,7 @@ struct ScenarioPage {
     }
     guard report.isComparison else { return cover }
     (cover.title, cover.subtitle) = (comparisonTitle, "")
-    cover.legend = outcomes.enumerated().map { index, outcome in
-      let detail = outcome.pageTitle == outcome.name ? "" : "(\(outcome.name))"
-      return BadgedName(
-        outcome.pageTitle, letter: letter(index), style: .series(index), detail: detail)
-    }
+    cover.legend = zip(outcomes.shortNames, outcomes).map { BadgedName($0, detail: $1.pageTitle) }
     return cover
   }
 

@@ -10,9 +10,6 @@ extension ReportTable {
   /// labels wrap, and columns that still have no room continue in a second table.
   func lines(in width: Int) -> [Line] {
     var shown = Array(columns.indices)
-    if columnWidths(of: shown, in: width, mayWrap: false) == nil {
-      shown.removeAll { columns[$0].isOptional }
-    }
     var blocks: [[Line]] = []
     while !shown.isEmpty {
       var kept = shown
@@ -36,7 +33,7 @@ extension ReportTable {
   }
 
   /// Returns the width of each of the `kept` columns; nil if they do not fit.
-  private func columnWidths(of kept: [Int], in width: Int, mayWrap: Bool = true) -> [Int]? {
+  private func columnWidths(of kept: [Int], in width: Int) -> [Int]? {
     guard !kept.isEmpty else { return [] }
     let cells = kept.map { index in rows.map { $0[index].text.columns }.max() ?? 0 }
     let whole = zip(kept, cells).map { max(columns[$0].title.columns, $1) }
@@ -51,7 +48,7 @@ extension ReportTable {
     {
       return found
     }
-    for first in mayWrap ? [whole[0], min(whole[0], Self.minLabelWidth)] : [] {
+    for first in [whole[0], min(whole[0], Self.minLabelWidth)] {
       for limit in (8...max(8, min(40, whole.dropFirst().max() ?? 0))).reversed() {
         let wrapped = zip(kept, cells).map { index, cell in
           let title = Self.wrapped(columns[index].title, to: max(cell, limit))

@@ -7,95 +7,63 @@ struct ExpectationTable {
   let judgements: [Judgement]
   let frame: ReportFrame
 
-  /// The width of the verdict at the start of a terminal line, including its margins.
-  private static let indent: Int = 9
-
-  /// The table for Markdown or HTML; empty if there are no expectations.
+  /// The whole table; empty if there are no expectations.
   var blocks: [ReportBlock] {
     let items = judgements.flatMap(\.items)
     guard !items.isEmpty else { return [] }
     let (isPage, figures) = (
       frame.format == .html, items.map { $0.figureTexts(frame.options.timeUnit) }
     )
-    let subjects = items.map(\.rule.subjectText)
-    let names = zip(outcomes, judgements).flatMap { repeatElement($0.name, count: $1.items.count) }
-    var table = ReportTable("verdict", labels: items.map(\.verdictText.short))
-    if isPage {
-      table = ReportTable("Expectation", labels: subjects)
-      table.add(.text("Result"), cells: items.map { Span($0.verdictText.long, $0.style) })
+    let names = zip(outcomes.shortNames, judgements).flatMap {
+      repeatElement($0, count: $1.items.count)
     }
-    if outcomes.count > 1 { table.add(.text(isPage ? "Scenario" : "scenario"), names) }
-    if !isPage { table.add(.text("expectation"), subjects) }
-    table.add(isPage ? .number("Limit") : .text("limit"), figures.map(\.limit))
-    table.add(isPage ? .number("Actual") : .text("actual"), figures.map(\.actual))
-    table.add(isPage ? .number("Seeds passed") : .text("seeds"), figures.map(\.seeds))
+    var table = ReportTable("Expectation", labels: items.map(\.rule.subjectText))
+    table.caption = "Expectations: \(judgements.metCount) of \(judgements.judgedCount) met"
+    table.add(
+      .text("Result"),
+      cells: items.map { Span(isPage ? $0.verdictText.long : $0.verdictText.short, $0.style) })
+    if outcomes.count > 1 { table.add(.text("Scenario"), names) }
+    table.add(.number("Limit"), figures.map(\.limit))
+    table.add(.number("Actual", gap: 2), figures.map(\.actual))
+    table.add(.number("Seeds passed", gap: 2), figures.map(\.seeds))
     let note =
       "These expectations come from the scenario file or from `--expect`. They check that the "
       + "simulation behaves as the scenario's author predicted, which may include downtime, so "
       + "meeting them does not mean that the result is good."
-    return [.only(.html, [.paragraph(note)]), .table(table)]
+    return [.only(.html, [.paragraph(note)]), .table(table), .lines(failureLines)]
   }
 
-  /// Returns the expectations for a terminal. With `isBrief`, those that are met are only counted.
-  func lines(isBrief: Bool) -> [Line] {
-    let (met, judged) = (judgements.metCount, judgements.judgedCount)
-    if isBrief, met == judged {
-      return judged == 0 ? [] : [Line("Expectations: \(met) of \(judged) met")]
-    }
-    return judgements.indices.flatMap { lines(ofScenario: $0, isBrief: isBrief) }
-  }
-
-  private func lines(ofScenario index: Int, isBrief: Bool) -> [Line] {
-    let judgement = judgements[index]
-    guard !judgement.items.isEmpty else { return [] }
-    let items = judgement.items.filter { !isBrief || $0.isUnmet }
-    let figures = items.map { $0.figureTexts(frame.options.timeUnit) }
-    let widths = [
-      max(7, figures.map(\.limit).width), max(11, figures.map(\.actual).width),
-      max(10, figures.map(\.seeds).width),
-    ]
-    // The subject takes the width that the figures leave. A narrow screen puts them below it.
-    let subjectWidth = max(
-      4, frame.width - Self.indent - (frame.isNarrow ? 0 : widths.reduce(3, +)))
-    func alignedRow(_ text: String, to width: Int, _ figures: Judgement.Item.FigureTexts) -> String
-    {
-      guard !frame.isNarrow else { return text }
-      return "\(text.paddedRight(to: width)) \(figures.limit.paddedRight(to: widths[0])) "
-        + "\(figures.actual.paddedLeft(to: widths[1])) \(figures.seeds.paddedLeft(to: widths[2]))"
-    }
-    let title =
-      "Expectations: \(judgement.metCount) of \(judgement.judgedCount) met"
-      + (outcomes.count > 1 ? " in \(letter(index))" : "")
-    var head = title.wrapped(to: Self.indent + subjectWidth)
-    head.append(
-      alignedRow(
-        head.removeLast(), to: Self.indent + subjectWidth, ("limit", "actual", "seeds met")))
-    var lines = (isBrief ? [title] : head).map { Line($0) }
-    for (item, figures) in zip(items, figures) {
-      let subject = item.rule.subjectText.wrapped(to: subjectWidth)
-      let verdict = Span(item.verdictText.short.paddedRight(to: 7), item.style)
-      lines.append(
-        Line([
-          Span("  "), verdict, Span(alignedRow(subject.first ?? "", to: subjectWidth, figures)),
-        ]))
-      let below = frame.isNarrow ? ["\(figures.limit)   \(figures.actual)   \(figures.seeds)"] : []
-      lines += (subject.dropFirst() + below).map {
-        Line(String(repeating: " ", count: Self.indent) + $0)
+  /// The label, the value, the limits and the verdict of each expectation of a single scenario.
+  var rows: [[Span]] {
+    let items = outcomes.count > 1 ? [] : judgements.flatMap(\.items)
+    return items.filter { $0.verdict != .notJudged }.reduce(into: []) { rows, item in
+      let label = outcomes[0].withoutProvider(item.rule.subjectText(inWords: true))
+      let texts = item.figureTexts(frame.options.timeUnit, isRounded: !item.isUnmet)
+      let row = [label, texts.actual, texts.limit, item.verdictText.short].map {
+        Span($0, item.style)
       }
-      lines += frame.wrapped(failureExplanation(of: item, in: outcomes[index]), indent: Self.indent)
+      // The two limits of a range share a row.
+      guard let last = rows.last, last[0] == row[0], last[3] == row[3] else {
+        return rows.append(row)
+      }
+      if last[1] != row[1] { rows[rows.count - 1][1].text += " to \(texts.actual)" }
+      rows[rows.count - 1][2].text += ", \(texts.limit)"
     }
-    return lines
   }
 
-  /// Returns where an expectation is declared and why it is not met: "line 31: worst seed 7".
-  private func failureExplanation(of item: Judgement.Item, in outcome: Outcome) -> String {
-    let source = item.rule.line > 0 ? "line \(item.rule.line)" : "--expect"
-    switch item.verdict {
-    case .met: return ""
-    case .undecided, .notJudged: return "\(source): \(item.reason)"
-    case .failed:
-      guard let worst = item.worstSeed, outcome.runs.count > 1 else { return source }
-      return "\(source): worst seed \(worst)"
+  /// For each expectation that is not met, its value and where it is declared.
+  var failureLines: [Line] {
+    zip(outcomes.indices, judgements).flatMap { index, judgement in
+      judgement.items.filter(\.isUnmet).flatMap { item in
+        let texts = item.figureTexts(frame.options.timeUnit)
+        let source = item.rule.line > 0 ? "line \(item.rule.line)" : "--expect"
+        let seed =
+          outcomes[index].runs.count > 1 ? item.worstSeed.map { ": worst seed \($0)" } : nil
+        let result = item.verdict == .failed ? "\(texts.actual) is not \(texts.limit)" : item.reason
+        return frame.wrapped(
+          "\(item.verdictText.short) \(item.rule.subjectText)\(outcomes.titleSuffix(index)): "
+            + "\(result) (\(source)\(seed ?? ""))", item.style)
+      }
     }
   }
 }
@@ -118,7 +86,7 @@ extension Judgement.Item {
   }
 
   /// Returns the figures of the expectation, with durations in `unit`.
-  func figureTexts(_ unit: ReportOptions.TimeUnit) -> FigureTexts {
+  func figureTexts(_ unit: ReportOptions.TimeUnit, isRounded: Bool = false) -> FigureTexts {
     let decided = metSeeds.count + failedSeeds.count + undecidedSeeds.count
     let seeds = verdict == .notJudged ? "-" : "\(metSeeds.count)/\(decided)"
     guard case .metric(let metric, let statistic) = rule.subject else {
@@ -133,6 +101,7 @@ extension Judgement.Item {
     let quantity = statistic == .count ? Quantity.count : Quantity(metric.entry.unit)
     let scale = quantity.scale(for: [rule.limit], unit: unit)
     let measured = actual.map { value in
+      if isRounded, unit == .auto { return quantity.plainText(value) }
       let fitsScale =
         value == 0 || Int128(value) * 10 >= Int128(scale.size) && value / scale.size < 10_000
       return fitsScale ? scale.text(value) : quantity.text(value, unit: unit)
@@ -143,15 +112,30 @@ extension Judgement.Item {
 
 extension ExpectRule {
   /// What the rule is about: "client.write.latency p99, region=eu-west, 0 s to 60 s".
-  var subjectText: String {
+  var subjectText: String { subjectText(inWords: false) }
+
+  /// With `inWords`, a metric has its title, and a label only its value.
+  fileprivate func subjectText(inWords: Bool) -> String {
     var parts =
       switch subject {
       case .invariant(let name): ["invariant \(name)"]
       case .metric(let metric, let statistic):
-        [metric.rawValue + (statistic == .value ? "" : " \(statistic.rawValue)")]
+        [
+          (inWords ? metric.entry.title : metric.rawValue)
+            + (statistic == .value ? "" : " \(statistic.rawValue)")
+        ]
       }
-    parts += filter.assignments
-    if let window { parts.append(Self.windowText(window.from, window.to)) }
+    parts +=
+      !inWords
+      ? filter.assignments
+      : filter.pairs.map {
+        [.region, .kind].contains($0.name) ? $0.value : "\($0.name.rawValue) \($0.value)"
+      }
+    if let window {
+      parts.append(
+        inWords
+          ? PlainNumber.range(window.from, window.to) : Self.windowText(window.from, window.to))
+    }
     if let versus { parts.append("versus \(versus)") }
     if let against { parts.append(secondOperandText(of: against)) }
     if hold != .everySeed { parts.append(hold.text) }

@@ -7,9 +7,10 @@ import FedsimText
 struct ReportSummary {
   let table: ScorecardTable
   let causes: [MeasuredCauses]
+  let headline: Headline
   /// The notice that the command was interrupted; nil if it was not.
   let interruption: String?
-  private let outcomes: [Outcome]
+  let outcomes: [Outcome]
   private let prices: InfrastructurePrices
   /// The sentence about violated invariants, which comes first; empty if there are none.
   private let violations: [String]
@@ -23,28 +24,36 @@ struct ReportSummary {
     table = ScorecardTable(outcomes, price: price, prices: prices)
     self.prices = prices
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
+    headline = Headline(table, causes)
     interruption = ReportCaveats.interruptionNotice(of: all)
     violations = judgements.flatMap(\.violations).prefix(1).map {
       "The invariant \($0.violation.invariant) was violated with seed \($0.seed)."
     }
   }
 
-  /// Returns the verdict on `rows` rows of the scorecard, with at most `causes` further causes. A
-  /// comparison has at most one of those for each design.
-  func verdict(rows: Int = 5, causes limit: Int = .max) -> Conclusion {
-    let headline = Headline(table, causes, limit: rows)
+  /// Returns the whole verdict, or with `isBrief` that of the first screen.
+  func verdict(isBrief: Bool = false) -> Conclusion {
     let all = causes.enumerated().map { index, causes in
-      causes.sentences(
-        besides: headline.findings.filter { $0.explained.contains(index) }.compactMap(\.row),
-        isBrief: limit != .max)
+      let explained = headline.findings.filter { $0.reason != nil && $0.designs.contains(index) }
+      return causes.sentences(besides: explained.compactMap(\.row), isBrief: isBrief)
     }
     let further =
       all.count == 1
-      ? all[0].filter { $0 != headline.findings[0].brief }
-      : all.map(\.first).groupedByText.map { "In \($1.listed), \($0.uncapitalizedFirst)" }
-    return Conclusion(
-      alerts: [interruption].compactMap(\.self) + violations, findings: headline.findings,
-      causes: Array(further.prefix(limit)), context: headline.context)
+      ? all[0]
+      : all.map(\.first).grouped(by: outcomes.shortNames).map {
+        "In \($1.listed), \($0.uncapitalizedFirst)"
+      }
+    let alerts = [interruption].compactMap(\.self) + violations
+    guard isBrief else {
+      return Conclusion(
+        alerts: alerts, findings: headline.findings,
+        causes: further.filter { $0 != headline.findings[0].brief }, context: headline.context)
+    }
+    let (harms, calm) = (headline.findings.filter { $0.row != nil }, headline.unharmed)
+    let more =
+      all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
+    let found = Conclusion.abridging(harms + more.map { Finding($0) })
+    return Conclusion(alerts: alerts, findings: found.isEmpty ? headline.findings : found)
   }
 
   /// The keys of a single scenario's result file that say what went wrong, and why.
@@ -70,7 +79,8 @@ struct ReportSummary {
         || first.count(.changesPending) > first.count(.changesMade) / 20
         || [.changesLost, .leasesPending].contains { first.count($0) > 0 })
     let older =
-      facts.count > 1 && !facts.allSatisfy(\.isOlder) ? facts.scenarioLetters(where: \.isOlder) : []
+      facts.count > 1 && !facts.allSatisfy(\.isOlder)
+      ? zip(facts, outcomes.shortNames).filter(\.0.isOlder).map(\.1) : []
     let notice = older.map {
       "\($0) was saved by an older fedsim, whose latencies include the faults. Simulate it again."
     }

@@ -63,7 +63,7 @@ package struct ScenarioReport: Exportable {
     var sections = [
       ReportSection(in: [.terminal], terminalBlocks(summary, frame)),
       ReportSection(
-        in: [.markdown], markdownHeading + summary.verdict().blocks),
+        in: [.markdown], markdownOpening(FirstScreen(self, summary, frame))),
       ReportSection(in: [.html], page.violations),
       ReportSection("Scorecard", in: [.markdown, .html], summary.table.blocks(in: frame) + notes),
     ]
@@ -83,14 +83,15 @@ package struct ScenarioReport: Exportable {
     // Asking for labels or metrics replaces the first screen with the table of all metrics.
     let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
     guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-      return FirstScreen(report: self, summary: summary, frame: frame).blocks
+      return FirstScreen(self, summary, frame).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let text = summary.verdict(causes: kinds.contains(.why) ? 0 : .max).blocks
+    var text = summary.verdict()
+    if kinds.contains(.why) { text.causes = [] }
     return kinds.flatMap { blocks(for: $0, summary, frame) } + [
       .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)),
-      .lines(judgements.flatMap { $0.violationLines(frame) }), .lines(checks.lines(isBrief: false)),
-      .group(text + [.lines(effectiveExitCode.lines)]),
+      .lines(judgements.flatMap { $0.violationLines(frame) }), .group(checks.blocks),
+      .group(text.blocks + [.lines(effectiveExitCode.lines)]),
     ]
   }
 
@@ -102,8 +103,7 @@ package struct ScenarioReport: Exportable {
       [.lines(joined(shown.indices.map { shown.scenarioHeading($0) + lines(shown[$0]) }))]
     }
     return switch kind {
-    case .answer:
-      [.lines(frame.scenarioLegend(shown))] + summary.table.blocks(in: frame) + regionTable
+    case .answer: summary.table.blocks(in: frame) + regionTable
     case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
@@ -144,11 +144,11 @@ package struct ScenarioReport: Exportable {
     return [.table(table.table), .only(.html, [.list(table.legend)])]
   }
 
-  private var markdownHeading: [ReportBlock] {
-    isComparison
-      ? []
-      : [.rendered("## \(markdownEscaped(shown[0].titleOrName))\n")]
-        + ReportBlock.paragraphs([shown[0].question], isLiteral: true)
+  private func markdownOpening(_ screen: FirstScreen) -> [ReportBlock] {
+    let title = isComparison ? shown.shortNames.joined(separator: " vs. ") : shown[0].titleOrName
+    return [.rendered("## \(markdownEscaped(title))\n")]
+      + ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true) + screen.figures
+      + screen.verdict.blocks + [.rendered("### Details\n")]
   }
 
   /// What was simulated.
@@ -157,13 +157,7 @@ package struct ScenarioReport: Exportable {
       let (outcome, summary) = (shown[0], markdownEscaped(shown[0].summary))
       return [.rendered("\(summary); \(outcome.seedsText), digest `\(outcome.digestText)`\n")]
     }
-    let scenarios = shown.enumerated().map { index, outcome in
-      "- \(letter(index)) **\(markdownEscaped(outcome.name))** \(markdownEscaped(outcome.summary))"
-        + (index == 0 ? " (baseline)\n" : "\n")
-    }
-
-    let seeds = ReportBlock.paragraph("seeds \(seedText(shown.pairedSeeds)) paired")
-    return [.rendered(scenarios.joined()), seeds]
+    return [.list(shown.descriptions), .paragraph("seeds \(seedText(shown.pairedSeeds)) paired")]
 
   }
 }

@@ -5,24 +5,6 @@ import FedsimText
 /// The sentences that state the result: findings, each about one row of the scorecard and its
 /// cause, and then their context.
 struct Headline {
-  /// A sentence that gets a line of its own.
-  struct Finding {
-    /// The sentence, and the same with the setting and the part of the figure that its cause has.
-    let brief: String
-    let detailed: String
-    /// The indexes of the designs for which it gives the cause.
-    var explained: [Int] = []
-    /// The row that it is about; nil if it is about none.
-    let row: ScoreRow?
-
-    init(_ row: ScoreRow?, _ clause: String, _ ending: (_ isDetailed: Bool) -> String = { _ in "" })
-    {
-      self.row = row
-      brief = clause.capitalizedFirst + ending(false) + "."
-      detailed = clause.capitalizedFirst + ending(true) + "."
-    }
-  }
-
   let table: ScorecardTable
   let causes: [MeasuredCauses]
   /// The findings, the most important first. There is at least one.
@@ -32,41 +14,34 @@ struct Headline {
 
   var outcomes: [Outcome] { causes.map(\.outcome) }
 
-  /// Creates the sentences about `limit` rows, and about every harm that has not ended.
-  init(_ table: ScorecardTable, _ causes: [MeasuredCauses], limit: Int = 5) {
-    precondition(limit >= 2, "a headline has room for at least two rows")
+  /// Creates the sentences about the worst harms, and about every harm that has not ended.
+  init(_ table: ScorecardTable, _ causes: [MeasuredCauses]) {
     self.table = table
     self.causes = causes
     var clauses: [String]
-    (findings, clauses) = causes.count > 1 ? comparison(limit: limit) : single(limit: limit)
+    (findings, clauses) = causes.count > 1 ? (comparison, faults + clients + unharmed) : single
     if findings.isEmpty {
       findings = [
-        Finding(
-          nil, clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
+        Finding(clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
       ]
     }
     context = clauses.map { $0.capitalizedFirst + "." }
   }
 
-  private func single(limit: Int) -> ([Finding], [String]) {
+  private var single: ([Finding], [String]) {
     let (card, causes) = (table.cards[0], causes[0])
     let statement = Statement(causes: causes, provider: table.provider)
     let harms = table.harms.filter { !statement.isPartOfAnother($0) }
     let latency = [table.leadingLatency].compactMap(\.self).filter { !harms.contains($0) }
     // A second figure of the same failure comes after the first figures of other failures.
     let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
-    let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(max(1, limit - 1))
+    let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
     var findings: [Finding] = []
-    var previous: Reason?
+
     for row in harms where chosen.contains(row) || card.isUnended(row) || row == .dataLoss {
-      for claim in statement.claims(about: row).prefix(limit) {
-        let (reason, link) = (claim.reason, claim.link)
-        var finding = Finding(row, claim.clause) { isDetailed in
-          (isDetailed ? reason?.detailed(after: previous) : reason?.brief).map { link + $0 } ?? ""
-        }
-        finding.explained = reason == nil ? [] : [0]
-        findings.append(finding)
-        previous = reason
+      for claim in statement.claims(about: row) {
+        findings.append(Finding(row, claim, after: findings.last?.reason))
+        findings[findings.count - 1].isUnended = card.isUnended(row)
       }
     }
     let others = [ScoreRow.callMedian, .rollout, .lagMedian, .staleReads, .readMedian, .cost].filter
@@ -74,9 +49,9 @@ struct Headline {
       card[$0]?.value ?? 0 > 0 && !harms.contains($0) && !latency.contains($0)
     }
     let normal = beforeTheFault(
-      (latency + others.prefix(max(0, min(2, limit - 1) - harms.count))).map(statement.clause))
+      (latency + others.prefix(max(0, 2 - harms.count))).map(statement.clause))
     if findings.isEmpty, let overload = causes.overloads.first {
-      findings = [Finding(nil, String(overload.dropLast()))]
+      findings = [Finding(overload)]
     }
     guard findings.isEmpty else { return (findings, faults + clients + unharmed + normal) }
     let isDisturbed = outcomes[0].isDisturbed
@@ -84,7 +59,7 @@ struct Headline {
   }
 
   /// Returns `clauses` on normal operation, the first of which says when that was.
-  func beforeTheFault(_ clauses: [String]) -> [String] {
+  private func beforeTheFault(_ clauses: [String]) -> [String] {
     guard let first = clauses.first, outcomes.contains(where: \.isDisturbed) else { return clauses }
     let words = PeriodWords(outcomes.first { !$0.faults.isEmpty } ?? outcomes[0])
     return ["\(words.before), \(first)"] + clauses.dropFirst()
@@ -123,6 +98,6 @@ struct Headline {
     if let shared = clauses.common(\.self) {
       return [shared.map { "in this run, \($0)" } ?? events[0].endedEarlyClause].compactMap(\.self)
     }
-    return clauses.groupedByText.map { "in \($1.listed), \($0)" }
+    return clauses.grouped(by: outcomes.shortNames).map { "in \($1.listed), \($0)" }
   }
 }

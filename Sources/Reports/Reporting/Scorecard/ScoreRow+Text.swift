@@ -6,7 +6,7 @@ extension ScoreRow {
   /// Where a figure is printed.
   enum TextForm {
     case cell
-    /// A cell of a table that has little room. A note must explain its "+".
+    /// A cell of a table that has little room.
     case compactCell
     case sentence
   }
@@ -39,7 +39,7 @@ extension ScoreRow {
       case .cell where self == .dataLoss: "\(text) and growing"
       case .sentence where self == .dataLoss: "\(text) and still growing"
       case .cell: "not recovered after \(text)"
-      case .compactCell: "\(text)+"
+      case .compactCell: "\(text), ongoing"
       case .sentence: "at least \(text) (not recovered)"
       }
     }

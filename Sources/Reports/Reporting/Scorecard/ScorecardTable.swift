@@ -19,10 +19,10 @@ struct ScorecardTable {
   /// Whether the row of costs has only that of the traffic, and whether any design has a fault.
   var isCostOfTraffic: Bool = false
   var isDisturbed: Bool = true
-  /// The rows that the verdict speaks of, which every level of detail shows.
-  var featured: [ScoreRow] = []
 
-  private var costTitle: String { ScoreRow.cost.title + (isCostOfTraffic ? ", traffic only" : "") }
+  func title(of row: ScoreRow) -> String {
+    row.title + (row == .cost && isCostOfTraffic ? ", traffic only" : "")
+  }
 
   /// The rows in which any design shows harm, the most serious first.
   var harms: [ScoreRow] {
@@ -37,6 +37,15 @@ struct ScorecardTable {
     ScoreRow.leadingLatencies.first { row in cards.contains { $0[row] != nil } }
   }
 
+  /// The latencies of normal operation. Those of the built-in kubectl user come last.
+  var latencies: [ScoreRow] {
+    let isKubernetes = cards.contains { $0[.writeMedian]?.metric == .apiWrite }
+    return ((isKubernetes ? [.callMedian] : []) + ScoreRow.leadingLatencies).distinct.filter {
+      row in
+      cards.contains { $0[row] != nil }
+    }
+  }
+
   /// Returns whether another row shows the failures of `row` in every design that has any.
   func isReplaced(_ row: ScoreRow) -> Bool {
     guard let other = row.declaration.replacement else { return false }
@@ -48,7 +57,6 @@ struct ScorecardTable {
   func rows(_ detail: Detail) -> [ScoreRow] {
     let (harms, latency) = (harms, leadingLatency)
     return ScoreRow.allCases.filter { row in
-      if featured.contains(row) { return true }
       let isAlwaysShown = row.isNormal || row.has(.alwaysShown)
       guard cards.compactMap({ $0[row] }).contains(where: { isAlwaysShown || $0.value != 0 }),
         !isReplaced(row), !row.has(.shownIfHarmed) || harms.contains(row)
@@ -68,9 +76,9 @@ struct ScorecardTable {
   func blocks(_ detail: Detail = .all, in frame: ReportFrame) -> [ReportBlock] {
     let rows = rows(detail)
     guard !rows.isEmpty else { return [] }
-    var (table, notes) = self.table(rows, isCompact: false, frame)
+    var (table, notes) = (self.table(rows, isCompact: false), [String]())
     if frame.format == .terminal ? table.naturalWidth > frame.width : cards.count > 3 {
-      (table, notes) = self.table(rows, isCompact: true, frame)
+      table = self.table(rows, isCompact: true)
     }
     let absent = ScoreRow.topics.filter { topic in
       !cards.contains { card in topic.rows.contains { card[$0] != nil } }
@@ -93,16 +101,14 @@ struct ScorecardTable {
     ]
   }
 
-  /// Returns the table and its notes. A compact table has numbers in place of the regions' names.
-  private func table(_ rows: [ScoreRow], isCompact: Bool, _ frame: ReportFrame) -> (
-    ReportTable, [String]
-  ) {
+  /// Returns the table. A compact one has no columns for the worst regions.
+  private func table(_ rows: [ScoreRow], isCompact: Bool) -> ReportTable {
     var table = ReportTable(rows[0].isNormal ? "Normal operation" : failureTitle)
     for name in names {
       let title = name.letter.isEmpty ? name.text : name.letter
       table.add(.init(title: title, gap: 2, style: name.style, pageName: name))
     }
-    var (regions, places): ([String], [[String]]) = ([], [])
+    var places: [[String]] = []
     let harms = cards.map(\.harms)
     for (index, row) in rows.enumerated() {
       if !row.isNormal, index > 0, rows[index - 1].isNormal {
@@ -112,76 +118,31 @@ struct ScorecardTable {
       let (figures, best) = (cards.map { $0[row] }, best(in: row))
       let texts = row.texts(ofFigures: figures, as: isCompact ? .compactCell : .cell)
       table.rows.append(
-        [Span(" " + (row == .cost ? costTitle : row.title))]
+        [Span(" " + title(of: row))]
           + figures.indices.map {
             figures[$0] == nil
-              ? Span(isCompact ? "n/a" : "not simulated", .faint)
+              ? Span("not simulated", .faint)
               : Span(
                 texts[$0], best.contains($0) ? .best : harms[$0].contains(row) ? .harm : .plain)
           })
       places.append(
         figures.map { figure in
-          guard let region = figure?.region else { return "" }
-          let name =
-            figure?.isEverywhere == true ? "all regions" : String(region.trimmingPrefix(provider))
-          if !regions.contains(name) { regions.append(name) }
-          return isCompact ? "[\((regions.firstIndex(of: name) ?? 0) + 1)]" : name
+          guard let region = figure?.region, !isCompact else { return "" }
+          return figure?.isEverywhere == true
+            ? "all regions" : String(region.trimmingPrefix(provider))
         })
     }
-    // Columns of footnote marks align the figures, but may take the room of the row labels.
-    if isCompact, frame.format == .terminal, table.naturalWidth + 4 * cards.count > frame.width {
-      for (row, index) in places.indices.flatMap({ row in cards.indices.map { (row, $0) } })
-      where !places[row][index].isEmpty {
-        table.rows[row][index + 1].text += " " + places[row][index]
-        places[row][index] = ""
-      }
-    }
     for index in cards.indices.reversed() where places.contains(where: { !$0[index].isEmpty }) {
-      table.columns.insert(
-        .text(isCompact ? "" : "worst region", gap: isCompact || cards.count > 1 ? 1 : 2),
-        at: index + 2)
+      table.columns.insert(.text("worst region", gap: cards.count > 1 ? 1 : 2), at: index + 2)
       for row in places.indices {
         table.rows[row].insert(Span(places[row][index], .faint), at: index + 2)
       }
     }
-    guard isCompact else { return (table, []) }
-    let legend = regions.enumerated().map { "[\($0 + 1)] \($1)" }.joined(separator: ", ")
-    let hasGaps = rows.contains { row in cards.contains { $0[row] == nil } }
-    let isCutShort = rows.contains { row in
-      cards.contains { $0[row]?.isUnrecovered == true && $0[row]?.value != nil }
-    }
-    return (
-      table,
-      (legend.isEmpty ? [] : ["Worst region: \(legend)."])
-        + (hasGaps ? ["n/a means not simulated."] : [])
-        + (isCutShort ? ["+ means not recovered when the run ends."] : [])
-    )
+    return table
   }
 }
 
 extension ScorecardTable {
-  /// The figures for the top of a web page: the worst harms, and then those of normal operation.
-  var keyFigures: [KeyFigureTile] {
-    let normal = [leadingLatency].compactMap(\.self) + [.callMedian, .rollout, .lagMedian, .cost]
-    let main = (differences.prefix(1) + harms).distinct.filter {
-      $0.declaration.main.map(harms.contains) != true
-    }
-    let rows = (main.prefix(3) + normal + harms).distinct.filter { row in
-      cards.contains { $0[row] != nil }
-    }
-    return rows.prefix(4).map { row in
-      let figures = cards.map { $0[row] }
-      let texts = row.texts(ofFigures: figures)
-      return KeyFigureTile(
-        label: (row == .cost ? costTitle : row.subject).capitalizedFirst,
-        values: cards.indices.map {
-          BadgedName(
-            figures[$0] == nil ? "not simulated" : texts[$0], letter: names[$0].letter,
-            style: names[$0].style)
-        }, note: "")
-    }
-  }
-
   /// Creates the table of `outcomes`. A comparison of Kubernetes clusters has their whole cost, and
   /// any other table that of the traffic if `price`, for a gigabyte between regions, is given.
   init(_ outcomes: [Outcome], price: Int64? = nil, prices: InfrastructurePrices = .init()) {

@@ -134,7 +134,7 @@ struct Statement {
         .unrecovered, filter.with(kind: metric.rawValue)),
       age < value / 10 * 9
     else { return ending }
-    return "\(ending) (the last outage has lasted \(PlainNumber.duration(age)))"
+    return "\(ending) (the last outage has lasted \(Quantity.duration.plainText(age)))"
   }
 
   private func clause(_ row: ScoreRow, _ figure: ScoreFigure, _ scope: Phrasing.Scope) -> String {
@@ -221,6 +221,9 @@ struct Statement {
         ? card[.podsDown]?.value.map(PlainNumber.share) : nil
     case .apiDowntime where figure.metric == .apiDowntime:
       scope.owner = figure.filter[.cluster].map(name)
+    case .apiDowntime where outcome.clusters.count > 1 && !outcome.hasFederation:
+      let region = figure.isEverywhere ? nil : figure.region.map { " from \(shortName($0))" }
+      scope.place = causes.cluster(of: figure).map { "\(region ?? "") in the cluster \($0)" }
     case .deployPartlyBlocked:
       let parts = causes.counts(of: .deployPartlyBlockedBy, like: figure).map(\.labels)
       // The cluster of a wave's part is the one that is waited for.

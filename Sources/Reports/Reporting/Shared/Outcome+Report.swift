@@ -103,22 +103,34 @@ extension [Outcome] {
   var federationPresets: [String] {
     enumerated().compactMap { index, outcome in
       guard let text = outcome.system?.preset, !text.isEmpty else { return nil }
-      return count > 1 ? "\(letter(index)): \(text)" : text
+      return count > 1 ? "\(shortNames[index]): \(text)" : text
     }
   }
 
   /// Whether each scenario has a different kind of deployment, so that the kinds can name them.
   var haveDistinctKinds: Bool { map(\.deploymentKind).distinct.count == count }
 
-  /// The short name, letter and color of each scenario on an HTML page.
-  var pageNames: [BadgedName] {
-    let usesKinds = haveDistinctKinds
-    return enumerated().map { index, outcome in
-      BadgedName(
-        usesKinds ? outcome.deploymentKind.capitalizedFirst : outcome.name,
-        letter: count > 1 ? letter(index) : "", style: .series(index))
+  /// The names of the scenarios, without the words with which all of them begin or end.
+  var shortNames: [String] {
+    var words = map { $0.name.split(separator: "-", omittingEmptySubsequences: false) }
+    // The names of settings and of regions stay whole.
+    guard count > 1,
+      !words.joined().contains(where: { $0.contains("=") || $0.first?.isLetter != true })
+    else { return map(\.name) }
+    while words.allSatisfy({ $0.count > 1 }), words.common(\.first) ?? words.common(\.last) != nil {
+      let sharesFirst = words.common(\.first) != nil
+      words = words.map { [Substring](sharesFirst ? $0.dropFirst() : $0.dropLast()) }
     }
+    return words.map { $0.joined(separator: "-") }
   }
+
+  /// The name and the layout of each scenario of a comparison.
+  var descriptions: [String] {
+    enumerated().map { "\(shortNames[$0]): \($1.summary)\($0 == 0 ? " (baseline)" : "")" }
+  }
+
+  /// The short name and the color of each scenario.
+  var pageNames: [BadgedName] { shortNames.enumerated().map { BadgedName($1, style: .series($0)) } }
 
   /// The scenarios that have a matrix of round-trip times, keeping only the first of equal ones.
   var withDistinctRoundTrips: [Outcome] {
@@ -128,16 +140,13 @@ extension [Outcome] {
     }
   }
 
-  /// Returns the letter and the name of a scenario: "A stretched".
-  func letteredName(_ index: Int) -> String { "\(letter(index)) \(self[index].name)" }
-
   /// Returns the line that introduces a scenario's part of a chart; none for a single scenario.
   func scenarioHeading(_ index: Int) -> [Line] {
-    count > 1 ? [Line(letteredName(index), .series(index))] : []
+    count > 1 ? [Line(shortNames[index], .series(index))] : []
   }
 
-  /// Returns " in A stretched" for the end of a title; empty for a single scenario.
-  func titleSuffix(_ index: Int) -> String { count > 1 ? " in \(letteredName(index))" : "" }
+  /// Returns " in stretched" for the end of a title; empty for a single scenario.
+  func titleSuffix(_ index: Int) -> String { count > 1 ? " in \(shortNames[index])" : "" }
 }
 
 extension [Judgement] {

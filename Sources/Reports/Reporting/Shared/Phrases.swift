@@ -25,9 +25,16 @@ extension [String] {
 }
 
 extension [String?] {
-  /// Each distinct text, with the letters of the scenarios that have it. Element i is scenario i.
+  /// Returns each distinct text, with the `names` of the elements that have it.
+  func grouped(by names: [String]) -> [(text: String, names: [String])] {
+    compactMap(\.self).distinct.map { text in
+      (text, zip(self, names).filter { $0.0 == text }.map(\.1))
+    }
+  }
+
+  /// Each distinct text, with the letters of a plan's designs that have it.
   var groupedByText: [(text: String, letters: [String])] {
-    compactMap(\.self).distinct.map { text in (text, scenarioLetters { $0 == text }) }
+    grouped(by: indices.map(letter)).map { ($0, $1) }
   }
 
   /// An English list of each scenario's text: "3 s in A and B and 5 s in C".
@@ -35,11 +42,6 @@ extension [String?] {
 }
 
 extension Array {
-  /// Returns the letters of the scenarios whose element satisfies `condition`.
-  func scenarioLetters(where condition: (Element) -> Bool) -> [String] {
-    indices.filter { condition(self[$0]) }.map(letter)
-  }
-
   /// Returns the value that `property` has for all elements; nil if they differ or there are none.
   func common<Value: Equatable>(_ property: (Element) -> Value) -> Value? {
     first.map(property).flatMap { value in allSatisfy { property($0) == value } ? value : nil }

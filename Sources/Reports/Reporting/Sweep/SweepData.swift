@@ -37,6 +37,7 @@ struct SweepData: Reportable {
     let sections = [
       ReportSection(
         in: [.terminal, .markdown], [.paragraph(summary.joined(separator: " "), isLiteral: true)]),
+      ReportSection(in: [.terminal], [.lines(bars(in: frame))]),
       ReportSection("Trend", in: [.html], chart),
       ReportSection("All simulated values", [.table(table(frame))]),
       ReportSection(in: [.terminal, .markdown], [.group(ReportBlock.paragraphs(notes))]),
@@ -44,7 +45,7 @@ struct SweepData: Reportable {
     return Report(cover: { cover }, sections: sections)
   }
 
-  /// Returns a table with a row for each point, followed by its note or a bar for its first number.
+  /// Returns a table with a row for each point, followed by its note.
   private func table(_ frame: ReportFrame) -> ReportTable {
     var table = ReportTable()
     table.columns = paths.map { path in
@@ -64,21 +65,32 @@ struct SweepData: Reportable {
     let notes = rows.map {
       isPage && $0.note.isEmpty && allRequestsFail($0) ? "no request succeeds" : $0.note
     }
-    let positive = rows.compactMap(\.firstNumber).filter { $0 > 0 }.range
     if notes.contains(where: { !$0.isEmpty }) {
       table.add(.text("note", gap: 2), cells: notes.map { Span($0, .bad) })
-    } else if frame.draws, let (least, largest) = positive.map({ ($0.lowerBound, $0.upperBound) }) {
-      // On a linear scale, a much larger value would make the other bars invisible.
-      let axis = largest / 20 > least ? LogAxis(covering: [least, largest]) : nil
-      let bars = rows.map { max(0, $0.firstNumber ?? 0) }.map { value in
-        frame.charset.horizontalBar(
-          axis?.position(value) ?? Double(value) / Double(largest), of: 20)
-      }
-      let title = axis == nil ? "" : "\(measures[0].title), log scale"
-      table.add(
-        .init(title: title, alignment: .left, preferred: 20, gap: 2, isOptional: true), bars)
     }
     return table
+  }
+
+  /// Returns a bar of the first measure for each point.
+  private func bars(in frame: ReportFrame) -> [Line] {
+    guard frame.draws, let range = rows.compactMap(\.firstNumber).filter({ $0 > 0 }).range else {
+      return []
+    }
+    let (names, texts) = (
+      rows.map { $0.values.joined(separator: ", ") }, rows.map { measures[0].text($0.firstNumber) }
+    )
+    let plot = TerminalPlot(frame, left: names, right: texts)
+    // On a linear scale, a much larger value would make the other bars invisible.
+    let isWide = rows.count { $0.firstNumber ?? .max < range.upperBound / 50 } * 2 > rows.count
+    let axis = isWide ? LogAxis(covering: [range.lowerBound, range.upperBound]) : nil
+    return frame.titleLines(
+      "\(measures[0].title) by \(paths.listed)\(isWide ? " (log scale)" : "")")
+      + rows.indices.map { index in
+        let value = max(0, rows[index].firstNumber ?? 0)
+        let share = axis?.position(value) ?? Double(value) / Double(range.upperBound)
+        let bar = frame.charset.horizontalBar(share, of: plot.columns)
+        return plot.labeledRow(names[index], "\(bar) \(texts[index])", style: .series(0))
+      }
   }
 
   /// The rows with the lowest and the highest first number; nil if no row has one. Rows with a note

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 
@@ -129,6 +130,35 @@ package struct SweepReport: Exportable, Sendable {
       footer: points.map(\.outcome).pageFooter)
   }
 
+  /// Sentences on what grows with the round trip and where the timers break; empty unless the
+  /// points differ in their round trips.
+  private var effectOfRoundTrip: [String] {
+    guard points.common(\.outcome.roundTrips) == nil, let first = points.first else { return [] }
+    func trip(_ point: SweepPoint) -> Int64 { point.outcome.roundTrips.joined().max() ?? 0 }
+    func place(_ point: SweepPoint) -> String { settingAssignments(paths, point.values).listed }
+    let ordered = points.sorted { trip($0) < trip($1) }
+    let stable = ordered.filter { $0.outcome.failingElections == nil }
+    let write = stable.reversed().lazy.compactMap {
+      AverageWrite($0.outcome, Scorecard($0.outcome))
+    }
+    let lag =
+      first.outcome.hasData(.syncLag)
+      ? " The replication lag does, because each change crosses regions." : ""
+    let growth =
+      write.first.map { "Latency grows because \($0.subject) waits for \($0.trips)." }
+      ?? (stable.isEmpty || !first.outcome.hasData(.writeLatency)
+        ? "" : "Most of a write's time does not depend on the round trip.\(lag)")
+    guard let broken = ordered.first(where: { $0.outcome.failingElections != nil }),
+      let cause = broken.outcome.failingElections
+    else { return [growth, "etcd's timers hold up to \(place(ordered[ordered.count - 1]))."] }
+    let last = paths.count == 1 ? stable.last { trip($0) < trip(broken) } : nil
+    return [
+      growth,
+      "etcd's timers \(last.map { "hold up to \(place($0)), and " } ?? "")"
+        + "break at \(place(broken)), with \(cause.textWithSetting(in: broken.outcome)).",
+    ]
+  }
+
   /// Returns a sentence about the first overloaded point, and warnings about the measurement.
   private func notes(on measures: [Measure]) -> [String] {
     var notes: [String] = []
@@ -136,6 +166,7 @@ package struct SweepReport: Exportable, Sendable {
       let settings = settingAssignments(paths, point.values).joined(separator: ", ")
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
+    notes += effectOfRoundTrip.filter { !$0.isEmpty }
     if measures.contains(where: { $0.statistic != .value }),
       points.contains(where: { ClientExperience(outcome: $0.outcome).users.count > 1 })
     {

@@ -48,7 +48,7 @@ package struct TopologyReport: Exportable, Sendable {
     let pictures = [
       ReportSection(
         "The worst outage of layout A", in: [.html],
-        StoryChart(worst, ReportSummary(worst).causes).map { [.lineChart($0.pageChart)] } ?? []),
+        StoryChart(worst, ReportSummary(worst).causes)?.pageCharts ?? []),
       ReportSection("Trade-off between latency and recovery", in: [.html], tradeOffChart),
       ReportSection("Map of layout A", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
     ]

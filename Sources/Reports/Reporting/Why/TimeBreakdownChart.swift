@@ -58,7 +58,7 @@ struct TimeBreakdownChart {
     let columns = outcomes.indices.compactMap { index in
       WhySplit.whole(of: outcomes[index], operation).map {
         LatencyComponentTable.Column(
-          title: outcomes.letteredName(index), style: .series(index), parts: $0.mean,
+          title: outcomes.shortNames[index], style: .series(index), parts: $0.mean,
           lowerBound: $0.floor)
       }
     }
@@ -79,7 +79,8 @@ struct TimeBreakdownChart {
       let rows = names.map { name in own.first { $0.region == name } }
       table.add(
         .init(
-          title: "\(letter(index)) mean", preferred: 10, priority: index, style: .series(index)),
+          title: "\(outcomes.shortNames[index]) mean", preferred: 10, priority: index,
+          style: .series(index)),
         rows.map { $0.map { scale.text($0.meanTotal) } ?? "-" })
       let largest = rows.map { split in
         guard let split, let (cause, time) = LatencyFactor.largestFactor(split) else { return "" }

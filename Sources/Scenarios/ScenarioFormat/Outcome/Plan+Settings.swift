@@ -176,6 +176,10 @@ extension Plan {
   private var serviceSettings: [String: String] {
     let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
     var all: [String: String] = [:]
+    for load in loads {
+      guard case .closed(let count, _) = load.arrivals, count > 0 else { continue }
+      all[.closedLoopClients, of: load.name] = "\(count)"
+    }
     // With one service that users call, its name would only lengthen a sentence.
     for load in callers where Set(callers.map(\.service)).count > 1 {
       all[.calledService, of: load.name] = load.service.map { services[$0].name }

@@ -48,7 +48,7 @@ extension FederationState {
     let hasManualEdits =
       plan.loads.contains(where: \.isByHand)
       || federation.tracksReadiness && plan.steps.contains { $0.isRollout && $0.route == .direct }
-    replication = ReplicationMonitor(setup, engine.keys)
+    replication = ReplicationMonitor(setup, engine.keys, slices: discovery.directory.sliceKeys)
     changes = ChangeCounter(setup)
     failover = FailoverMonitor(hub: setup.center)
     drift = hasManualEdits ? DriftMonitor() : nil

@@ -156,7 +156,8 @@ struct Observers: Sendable {
   /// Marks the duration in `observation`, which the end of the run has cut short, if it is a harm.
   private mutating func markUnrecovered(_ observation: EngineObservation, _ plan: Plan) {
     switch observation {
-    case .sample(let metric, let labels, let value) where metric == .drift || metric == .doubleRun:
+    case .sample(let metric, let labels, let value)
+    where [.drift, .doubleRun, .discoveryLag].contains(metric):
       records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
     case .custom(let observation as FederationObservation):
       if case .replicated(_, let to, let age, _) = observation, age >= OutageMeter.shortestOutage {

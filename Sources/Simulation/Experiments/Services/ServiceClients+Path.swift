@@ -39,6 +39,7 @@ extension ServiceClients {
     guard let arrival = context.sendCall(on: path) else {
       return drop(&call, slot, .noSite, &context)
     }
+    legs.add(arrival - context.now, to: .entry, of: call, context.engine)
     enter(&call, slot, at: node, keptPod: kept?.pod, after: arrival - context.now, &context)
   }
 
@@ -54,7 +55,9 @@ extension ServiceClients {
   /// Continues the attempt in `slot`, which has reached its stage.
   mutating func advance(_ slot: UInt32, _ context: inout ClientContext) {
     guard var call = attempts[slot] else { preconditionFailure("an attempt went on after its end") }
-    if call.operation != nil, waitingOperation(for: call) == nil { return release(slot) }
+    if call.operation != nil, waitingOperation(for: call) == nil {
+      return release(slot, context.engine)
+    }
     switch call.stage {
     case .atServer: serve(&call, slot, &context)
     case .atCaller:
@@ -65,7 +68,7 @@ extension ServiceClients {
       guard let pod = call.server.pod else { preconditionFailure("a site cannot commit") }
       commit(&call, slot, at: pod, &context)
     case .atClient:
-      release(slot)
+      release(slot, context.engine)
       guard let id = call.operation else { return endUserAttempt(call, at: context.now, &context) }
       receive(call, of: id, &context)
     }
@@ -141,6 +144,7 @@ extension ServiceClients {
     guard spend(arrival - context.now, inHopOf: slot) else {
       return drop(&call, slot, .timeout, &context)
     }
+    legs.add(arrival - context.now, to: .hop, of: call, context.engine)
     schedule(&call, slot, at: arrival + delay, &context)
   }
 
@@ -223,6 +227,7 @@ extension ServiceClients {
       return drop(&call, slot, .unreachable, &context)
     }
     guard spend(arrival - now, inHopOf: slot) else { return drop(&call, slot, .timeout, &context) }
+    legs.add(arrival - now, to: .hop, of: call, context.engine)
     var end = arrival + wait
     if endTry(of: &call, slot, at: end, &context) { return }
     if let caller {
@@ -235,12 +240,13 @@ extension ServiceClients {
         return drop(&call, slot, .unreachable, &context)
       }
       end = end + (arrival - now)
+      legs.add(arrival - now, to: .entry, of: call, context.engine)
     }
     call.stage = .atClient
     // Nothing can happen to a user's answer any more, so it needs no event.
     guard call.operation == nil, call.failure == nil, end <= min(call.deadline, context.engine.end)
     else { return schedule(&call, slot, at: end, &context) }
-    release(slot)
+    release(slot, context.engine)
     endUserAttempt(call, at: end, &context)
   }
 
@@ -281,10 +287,11 @@ extension ServiceClients {
       return schedule(&call, slot, at: .distantFuture, &context)
     }
     calls[id]?.isLost = true
-    release(slot)
+    release(slot, context.engine)
   }
 
-  private mutating func release(_ slot: UInt32) {
+  private mutating func release(_ slot: UInt32, _ engine: Engine) {
+    if let call = attempts[slot] { legs.recordEnd(of: call, engine) }
     _ = attempts.remove(slot)
     if !callers[Int(slot)].isEmpty { callers[Int(slot)].removeAll(keepingCapacity: true) }
     if !hops[Int(slot)].isEmpty { hops[Int(slot)].removeAll(keepingCapacity: true) }

@@ -58,6 +58,7 @@ struct ServiceClients: ClientKind {
   var mesh: ServiceMesh
   var connections: ConnectionPools = ConnectionPools()
   var capacity: ServiceCapacity
+  var legs: CallLegs
   /// What rejects the calls above a `podRate`; nil if no service has one.
   var admission: Admission?
   private var endedCalls: [CallRecord] = []
@@ -72,6 +73,7 @@ struct ServiceClients: ClientKind {
     draws = Draws(seed: context.engine.seed, .operations, randomStreamKey("routes"))
     states = ServiceStates(network, context)
     capacity = ServiceCapacity(services, network)
+    legs = CallLegs(context.engine.plan, network)
     admission = Admission(context.engine.plan)
     mesh = ServiceMesh(network, context)
     for load in context.loads { resolvers.append(ServiceResolver(load, context.engine)) }
@@ -124,6 +126,7 @@ struct ServiceClients: ClientKind {
         states.databases[service]?.finish(&context.engine)
       }
       recordOpenUserCalls(&context)
+      legs.finish(context.engine)
       for load in context.loads.indices {
         for id in context.loads[load].deadlines.all where context.operations.contains(id) {
           record(context.operations[id], of: calls[id], outcome: nil, &context)

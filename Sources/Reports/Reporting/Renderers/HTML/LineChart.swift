@@ -41,14 +41,13 @@ struct LineChart {
   /// The rows of labeled intervals between the plot and its x axis.
   var lanes: [ReplayView.Lane] = []
   /// The text under the chart that explains them; empty for none.
-  var note: String = ""
 
   var markup: Markup {
     let hasEnds = curves.contains { !$0.endLabel.isEmpty }
     let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
     let plot =
       [drawing] + lanes.map(\.markup) + [
-        SVGLayout.xAxis(xTicks), title, note.isEmpty ? .none : Markup("p", class: "note", note),
+        SVGLayout.xAxis(xTicks), title,
       ]
     return Markup(
       "figure", [caption, Markup("div", class: hasEnds ? "inset ends" : "inset", plot)])

@@ -33,7 +33,7 @@ enum PageStyle {
     .lead { font-size: clamp(17px, .5vw + 15px, 21px); line-height: 1.45; margin: 22px 0;
       max-width: 44em; text-wrap: pretty; }
     .lead.verdict { font-weight: 700; line-height: 1.3; margin: 16px 0; }
-    header > figure { margin-bottom: 24px; } .tile .note:empty { margin: 0; }
+    header > figure { margin-bottom: 24px; } header > .scroll { margin-bottom: 24px; }
     .alert { margin: 16px 0; padding: 10px 14px; border-left: 4px solid var(--bad);
       background: var(--face); font-weight: 600; }
     .key, .legend, .sites { list-style: none; margin: 0; padding: 0; }
@@ -189,7 +189,7 @@ enum PageStyle {
     .cursor { position: absolute; top: 0; bottom: 20px; width: 2px; margin-left: -1px;
       background: var(--ink); opacity: .6; pointer-events: none; }
     .lane .fault { fill: var(--bad); } .lane .step { fill: var(--soft); }
-    .lane .reign, .lane .stage { fill: var(--line); stroke: var(--back); }
+    .lane .reign { fill: var(--line); stroke: var(--back); }
     .lane .gap { fill: none; stroke: var(--bad); stroke-dasharray: 3 3; }
     .lane .on-fault, .lane .on-step { fill: var(--back); }
     .lane .on-reign, .lane .on-stage, .lane .beside { fill: var(--ink); }

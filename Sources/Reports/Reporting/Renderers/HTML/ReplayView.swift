@@ -15,7 +15,7 @@ struct ReplayView {
   struct Interval {
     /// The meaning of an interval. The raw value is its CSS class.
     enum Kind: String {
-      case fault, step, warmup, stage
+      case fault, step, warmup
       case leader = "reign"
       case noLeader = "gap"
     }

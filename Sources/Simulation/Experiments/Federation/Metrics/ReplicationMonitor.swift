@@ -23,10 +23,14 @@ struct ReplicationMonitor: Sendable {
   /// The number of lists after the first one on each link. Retries of one list count once.
   private var relistCounts: [FederationLink: Int64] = [:]
   private var relisting: Set<FederationLink> = []
+  /// The keys of the exported EndpointSlices. Never iterated.
+  private let slices: Set<KeyID>
+  private var sliceChanges: Int64 = 0
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
-  init(_ setup: FederationSetup, _ keys: KeySpace) {
+  init(_ setup: FederationSetup, _ keys: KeySpace, slices: [KeyID]) {
+    self.slices = Set(slices)
     let catalogue = keys.catalogue
     self.setup = setup
     ledger = StalenessLedger(
@@ -57,6 +61,7 @@ struct ReplicationMonitor: Sendable {
     _ change: AppliedChange, _ transport: FederationTransport, _ engine: Engine
   ) {
     let (object, owner) = (change.key, change.cluster)
+    if engine.isMeasuring, slices.contains(object) { sliceChanges += 1 }
     let awaitsPlacement =
       owner == setup.authority && !ledger.isPlacedAnywhere(object)
       && !ledger.awaitsPlacement(object)
@@ -144,6 +149,9 @@ struct ReplicationMonitor: Sendable {
     let to = engine.region(of: ClusterID(Int(sample.replica.index)))
     engine.record(
       .replicated(from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt))
+    guard slices.contains(sample.key) else { return }
+    let labels = Labels([.init(.to, engine.plan.regions[to].name)])
+    engine.emit(.sample(.discoveryLag, labels, sample.lag.nanoseconds))
   }
 
   // MARK: The end of the run
@@ -204,6 +212,7 @@ struct ReplicationMonitor: Sendable {
         resyncs[cell] += relistCounts[FederationLink(origin: origin, importer: importer)] ?? 0
       }
     }
+    if !slices.isEmpty { engine.emit(.count(.endpointChanges, .none, sliceChanges)) }
     ledger.reportUnseen(at: end) { record($0, at: end, engine) }
     for cell in unseen.indices where cell / regionCount != cell % regionCount {
       let labels = engine.plan.labels(from: cell / regionCount, to: cell % regionCount)

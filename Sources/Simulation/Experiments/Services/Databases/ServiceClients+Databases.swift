@@ -30,6 +30,7 @@ extension ServiceClients {
       || caller == nil
         && context.engine.network.isCut(network.paths(of: call.load, to: call.entryPlace).back)
     if !isCutOff { states.databases[service]?.acknowledge(writeAt: began, by: pod, at: now) }
+    legs.add(now - began, to: .commit, of: call, context.engine)
     respond(&call, slot, &context)
   }
 

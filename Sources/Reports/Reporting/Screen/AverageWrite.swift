@@ -1,0 +1,87 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+/// The way of the average write from a design's slowest region, taken from its latency components.
+struct AverageWrite {
+  private(set) var diagram: Diagram = Diagram(lanes: [], steps: [], origin: 0)
+  /// The round trips between regions for which the write waits, as a noun phrase.
+  let trips: String
+  /// Whether any of them is between etcd's members.
+  let isStretched: Bool
+  /// The write as a noun phrase, with its region.
+  let subject: String
+
+  /// Fails unless at least half of the write's time is spent between regions.
+  init?(_ outcome: Outcome, _ card: Scorecard) {
+    guard let figure = card[.writeMedian], let median = figure.value else { return nil }
+    var latency = LatencyCauses(outcome: outcome, row: .writeMedian, figure: figure)
+    func requests(in runs: [SeedResult]) -> (split: WhySplit, trip: Int64)? {
+      latency.outcome.runs = runs
+      return latency.split(.write, .normal).map { ($0, 0) } ?? latency.nearestAPIServer(.write)
+    }
+    func leaderRegion(in runs: [SeedResult]) -> Int? {
+      requests(in: runs).flatMap { outcome.regionIndex(ofMember: $0.split.floor.leader) }
+    }
+    // Seeds with another leader take another way, so they cannot share an average.
+    guard let leader = leaderRegion(in: outcome.runs),
+      let (split, apiTrip) = requests(in: outcome.runs.filter { leaderRegion(in: [$0]) == leader }),
+      let sender = outcome.regions.firstIndex(of: split.region)
+    else { return nil }
+    let client = figure.filter[.region].flatMap(outcome.regions.firstIndex) ?? sender
+    let homes = outcome.clusters.filter { $0.name == split.cluster }.flatMap(\.members)
+    func mismatch(_ home: Int) -> UInt64 {
+      (latency.trip(sender, home) &- split.floor.clientRoundTrip).magnitude / 2
+        + (latency.trip(home, leader) &- split.floor.leaderRoundTrip).magnitude / 2
+    }
+    let member = homes.compactMap(outcome.regionIndex).min { mismatch($0) < mismatch($1) } ?? leader
+    let voter = outcome.regionIndex(ofMember: split.deciders.first?.member ?? "") ?? leader
+    let stops = [client, sender, member, leader, voter]
+    let goals = [
+      "to an API server", "to an etcd member", "to the etcd leader", "for a Raft quorum",
+    ]
+    let crossed = goals.indices.filter { stops[$0] != stops[$0 + 1] }
+    let distance = crossed.reduce(0) { $0 &+ latency.trip(stops[$1], stops[$1 + 1]) }
+    guard distance > max(median, split.meanTotal &+ apiTrip) / 2 else { return nil }
+    trips = "the round trip\(crossed.count > 1 ? "s" : "") \(crossed.map { goals[$0] }.listed)"
+    isStretched = member != leader || leader != voter
+    let names = outcome.regions.map(outcome.withoutProvider)
+    subject =
+      "the average write from \(names[client])"
+      + (latency.outcome.runs.count < outcome.runs.count ? " with this leader" : "")
+    diagram.lanes = stops.distinct.map {
+      .init(id: $0, name: names[$0] + ($0 == leader ? " (etcd leader)" : ""), role: "", rank: 0)
+    }
+    addSteps(along: stops + stops.dropLast().reversed(), split.mean, apiTrip: apiTrip)
+  }
+
+  /// Adds a message for each part of `path` that leaves its region.
+  private mutating func addSteps(along path: [Int], _ parts: [Int64], apiTrip: Int64) {
+    func end(of part: LatencyPart) -> Int64 { parts[...part.rawValue].reduce(apiTrip / 2, &+) }
+    let arrivals: [(label: String, time: Int64)] = [
+      ("request", apiTrip / 2), ("put", end(of: .clientLink)), ("forward", end(of: .forwarding)),
+      ("Raft append", end(of: .replication) &- parts[LatencyPart.replication.rawValue] / 2),
+      ("ack: quorum", end(of: .followerDisk)), ("committed", end(of: .commitNotice)),
+      ("response", end(of: .reply)), ("response", end(of: .reply) &+ apiTrip / 2),
+    ]
+    for ((label, time), (from, to)) in zip(arrivals, zip(path, path.dropFirst()))
+    where from != to || label == arrivals[4].label {
+      diagram.steps.append(
+        .init(
+          label, from == to ? "local Raft quorum" : label,
+          from == to ? .event(to) : .message(from: from, to: to),
+          start: diagram.steps.last?.end ?? 0, end: time))
+    }
+  }
+
+  func blocks(title: String, in frame: ReportFrame) -> [ReportBlock] {
+    let unit = frame.options.timeUnit
+    let picture: ReportBlock =
+      frame.format == .html
+      ? .diagram(PageDiagram(diagram, unit: unit))
+      : frame.draws
+        ? .lines(TerminalDiagram(diagram, limit: 8, in: frame).lines)
+        : .list(diagram.list(unit: unit))
+    return [.emphasized("\(title): \(subject)"), picture]
+  }
+}

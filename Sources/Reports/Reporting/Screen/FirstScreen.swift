@@ -1,0 +1,141 @@
+import FedsimResults
+import FedsimScorecards
+
+/// What `run` and `compare` show first: the question, pictures, tables and a short verdict. On a
+/// terminal the verdict comes last, so that it is visible when the command ends.
+struct FirstScreen {
+  /// A part that is shown if there is room for it.
+  private enum Extra { case story, write, latency, stages, row, expectation, note }
+
+  static let maxLines: Int = 40
+  /// The height beyond which a screen gets no lesser rows and notes.
+  private static let usualLines: Int = 35
+
+  let verdict: Conclusion
+  private let report: ScenarioReport
+  private let summary: ReportSummary
+  private let frame: ReportFrame
+  private let table: ScreenTable
+  private let checks: ExpectationTable
+  let story: StoryChart?
+
+  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
+    (self.report, self.summary, self.frame) = (report, summary, frame)
+    verdict = summary.verdict(isBrief: true)
+    table = ScreenTable(summary, featured: verdict.findings.compactMap(\.row))
+    checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
+    story = StoryChart(report.shown, summary.causes)
+  }
+
+  /// The diagram and the tables for a web page or Markdown.
+  var figures: [ReportBlock] {
+    write + ReportBlock.paragraphs(stages)
+      + table.blocks(count: max(8, table.essentialCount), without: nil, expectations: checks.rows)
+  }
+
+  /// The screen with as many extras as fit, in the order of their importance.
+  var blocks: [ReportBlock] {
+    let (expectations, write, latency, stages) = (checks.rows, write, latency, stages)
+    let (strips, chart) = (latency?.lines(in: frame) ?? [], story?.lines(in: frame) ?? [])
+    let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
+    let notes = warnings + summary.assumptions
+    let faults = summary.headline.faults.map { $0.capitalizedFirst + "." }
+    let question = report.shown.common(\.question) ?? ""
+    func blocks(_ extras: [Extra]) -> [ReportBlock] {
+      func count(_ extra: Extra) -> Int { extras.count { $0 == extra } }
+      let (hasChart, hasStrips) = (
+        count(.story) * chart.count > 0, count(.latency) * strips.count > 0
+      )
+      // The strips of a single scenario give its medians.
+      let isRepeated = hasStrips && !report.isComparison && latency?.row.isNormal == true
+      let tables = table.blocks(
+        count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
+        expectations: Array(expectations.prefix(count(.expectation))))
+      let events = (hasChart ? [] : faults) + stages.prefix(count(.stages))
+      let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
+      var all: [ReportBlock] = [.paragraph(question), .lines(hasStrips ? strips : [])]
+      all += [.group(count(.write) > 0 ? write : [])]
+      all += [.group([.lines(hasChart ? chart : [])] + ReportBlock.paragraphs(events))]
+      all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
+      return all + [.group(verdict.blocks + [.lines(lastLines)])]
+    }
+    let first: [Extra] =
+      expectations.map { _ in .expectation }
+      + warnings.dropFirst(essential).prefix(1).map { _ in .note }
+    let main: [Extra] = first + [.story, .write, .row, .row, .stages, .row, .latency, .stages]
+    let lesser: [Extra] = [.row, .row, .note, .row, .row, .note, .note]
+    return blocks(
+      (main + lesser).enumerated().reduce(into: []) { chosen, next in
+        // A narrow terminal needs more lines for the same text.
+        let limit =
+          (next.offset < main.count ? Self.maxLines : Self.usualLines) * 80 / min(80, frame.width)
+        if frame.height(of: blocks(chosen + [next.element])) <= limit {
+          chosen.append(next.element)
+        }
+      })
+  }
+
+  /// The first latency in which designs differ, or that a fault raises without an outage.
+  private var latency: LatencyStrips? {
+    let all = summary.table
+    let slowed = story == nil ? all.harms.filter { $0.baseline != nil && $0.has(.unranked) } : []
+    let row = (slowed + all.latencies).first { row in
+      let bounds = all.cards.compactMap { $0[row] }.map(\.bound)
+      return !report.isComparison
+        || bounds.contains { low in bounds.contains { row.isClearlyWorse($0, than: low) } }
+    }
+    return row.map {
+      let isDivided = table.columns.first?.divides(all.cards[0][$0]?.metric) == true
+      return LatencyStrips(row: $0, columns: isDivided ? table.columns : table.designs)
+    }
+  }
+
+  /// The diagram of the slowest write that distance explains.
+  private var write: [ReportBlock] {
+    let columns = table.columns.first?.label == .cluster ? table.columns : table.designs
+    let slowest = columns.sorted {
+      $0.card[.writeMedian]?.value ?? 0 > $1.card[.writeMedian]?.value ?? 0
+    }
+    for column in slowest {
+      guard let path = AverageWrite(column.outcome, column.card) else { continue }
+      return path.blocks(
+        title: "Why \(column.name.isEmpty ? "etcd" : column.name) is slow", in: frame)
+    }
+    return []
+  }
+
+  /// The parts of a single scenario's slow call, and the stages of its recovery.
+  private var stages: [String] {
+    let call =
+      report.isComparison ? nil : summary.causes[0].allBreakdowns.first { $0.row == .callMedian }
+    return [call, story?.recovery].compactMap(\.?.summary)
+  }
+
+  /// The first few violations and unmet expectations.
+  private var failureLines: [Line] {
+    let all = report.judgements.flatMap { $0.violationLines(frame) } + checks.failureLines
+    return all.count <= 8 ? all : all.prefix(7) + [Line("For the rest, add --chart answer.")]
+  }
+
+  /// What was simulated, how to see more, and the exit code.
+  private var lastLines: [Line] {
+    let (count, judged) = (report.shown[0].runs.count, report.judgements.judgedCount)
+    let expectations =
+      judged == 0 ? "" : " Expectations: \(report.judgements.metCount) of \(judged) met."
+    let advice =
+      !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil
+      ? ", --advise" : ""
+    return frame.wrapped(
+      "\(counted(count, "seed")).\(expectations) More: --chart answer,why\(advice).", .faint)
+      + report.effectiveExitCode.lines
+  }
+}
+
+extension ReportFrame {
+  /// Returns the number of lines that `blocks` take on a terminal.
+  func height(of blocks: [ReportBlock]) -> Int {
+    let report = Report(
+      cover: { PageCover(title: "", summary: []) }, sections: [ReportSection("", blocks)])
+    return TerminalRenderer(report, in: self).text.utf8.count { $0 == UInt8(ascii: "\n") }
+  }
+}

@@ -1,0 +1,34 @@
+import FedsimResults
+import FedsimScorecards
+import XCTest
+
+@testable import FedsimReporting
+
+/// What must hold for the first screen of any scenario or comparison.
+enum ScreenRules {
+  /// Checks the screen of `outcomes` at 80 columns, and returns it.
+  @discardableResult
+  static func check(_ outcomes: [Outcome], _ context: String = "") throws -> String {
+    let report = ScenarioReport(outcomes, Judgement.comparing(outcomes))
+    let screen = report.rendered(as: .terminal, ReportOptions(width: 80))
+    let (summary, context) = (ReportSummary(outcomes), "\(context)\n\(screen)")
+    XCTAssertLessThanOrEqual(screen.count { $0 == "\n" }, FirstScreen.maxLines, context)
+    XCTAssertFalse(screen.contains(/\bin [A-D]\b|\[\d\]|`faults\./), context)
+    let (cards, verdict) = (summary.table.cards, summary.verdict(isBrief: true))
+    let words = ([verdict.lead] + verdict.items).joined(separator: " ").split(separator: " ")
+    if verdict.findings.count(where: \.isUnended) < 2 {
+      XCTAssertLessThanOrEqual(words.count, Conclusion.maxWords, context)
+    }
+    let rows = ScreenTable(summary, featured: []).rows
+    let lines = screen.split(separator: "\n").map { $0.replacing(/\s+/, with: " ") }
+    for (rank, harm) in summary.table.harms.enumerated()
+    where rank == 0 || cards.contains(where: { $0.isUnended(harm) }) {
+      let worst = cards.map { $0[harm] }.reduce(nil, ScoreFigure.worse)
+      let text = harm.texts(ofFigures: [worst], as: .compactCell)[0]
+      let row = try XCTUnwrap(rows.first { $0.source == harm }, "\(harm)\(context)")
+      let isShown = lines.contains { $0.hasPrefix(row.label.prefix(8)) && $0.contains(" \(text)") }
+      XCTAssertTrue(isShown, "\(harm) is \(text)\(context)")
+    }
+    return screen
+  }
+}
