@@ -35,13 +35,14 @@ extension FigureReader {
     }
   }
 
-  /// Returns a latency. A kubectl user can have several clusters, whose calls are not mixed.
+  /// Returns a latency. The requests of one region to several clusters are not mixed.
   private func slowestCluster(
     _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels
   ) -> ScoreFigure? {
     if let figure = unanswered(metric, statistic, phase, filter) { return figure }
-    let clusters =
-      metric == .apiWrite || metric == .apiRead ? outcome.labelValues(.cluster, of: metric) : []
+    let isApart =
+      metric == .apiWrite || metric == .apiRead || !isKubernetes && !outcome.hasFederation
+    let clusters = isApart ? outcome.labelValues(.cluster, of: metric) : []
     guard clusters.count > 1 else { return latency(metric, statistic, phase, filter) }
     return worstRegion(of: metric, filter) { filter in
       clusters.map {
@@ -129,7 +130,13 @@ extension FigureReader {
       card[.requestsFailedInFault] = failedShare(
         .operationsFailed, of: .operationsOffered, in: .fault)
     }
-    let byOperation = ["write", "read"].map { longest(.unserved, Labels([.init(.operation, $0)])) }
+    // Calls count as reads in this downtime, but have a row of their own.
+    let hasReads =
+      card[.callsFailed] == nil
+      || Metric.readLatencies.contains { $0 != .callLatency && outcome.hasData($0) }
+    let byOperation = ["write", hasReads ? "read" : nil].map {
+      $0.flatMap { longest(.unserved, Labels([.init(.operation, $0)])) }
+    }
     let any = card[.callsFailed] == nil ? longest(.unserved) : nil
     // Results of the first release have only the longest gap.
     card[.apiDowntime] =

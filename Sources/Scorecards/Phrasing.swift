@@ -55,6 +55,10 @@ package struct Phrasing: Sendable {
         " in \(region)", " in the worst region, \(region)", " sent from \(region)"
       )
     }
+    guard let cluster = figure.filter[.cluster], !outcome.hasData(.nodesTotal) else { return }
+    (place, worstPlace) = (
+      "\(place) in the cluster \(cluster)", "\(worstPlace) in the cluster \(cluster)"
+    )
   }
 
   /// The noun for the writes that the figure measures.

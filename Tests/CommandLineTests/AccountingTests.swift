@@ -76,7 +76,7 @@ final class AccountingTests: XCTestCase {
       let first = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions())
       XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)
-      XCTAssertTrue(first.contains(" over time") || first.contains(" by percentile"), first)
+      XCTAssertTrue(first.contains(/log scale|Successful/), first)
       let (screen, context) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
       func count(_ metric: Metric) -> Int64 { outcome.value(metric, .value).merged ?? 0 }
 

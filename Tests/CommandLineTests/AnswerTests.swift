@@ -23,7 +23,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 1 } }],
         "load": [{ "from": "far", "to": "etcd", "arrivals": { "fixed": "2/s" },
           "operation": "put", "timeout": "10s" }]
-        """, says: ["The median write takes 2.6 s."],
+        """, says: ["The average write takes 2.6 s."],
       never: ["No write succeeds", "outage"]),
     Case(
       scenario: """
@@ -46,7 +46,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 3 } }],
         "load": [{ "from": "b", "arrivals": { "fixed": "20/s" }, "operation": "put" }],
         "steps": [{ "at": "10s", "do": "loseForever", "target": "a" }]
-        """, says: ["a is permanently lost.", "No write succeeds for 10 s"]),
+        """, says: ["destroy a", "No write succeeds for 10 s"]),
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],
@@ -82,7 +82,9 @@ final class AnswerTests: XCTestCase {
         "steps": [{ "id": "oops", "at": "20s", "do": "removeMember", "target": "etcd/a-a",
           "patience": "8s" }]
         """,
-      says: ["a-b crashes. No request fails.", "\"oops\" fails (etcdserver: unhealthy cluster)"],
+      says: [
+        "a-b crashes.", "No request fails.", "\"oops\" fails (etcdserver: unhealthy cluster)",
+      ],
       never: ["a-a is removed"]),
   ]
 

@@ -27,14 +27,15 @@ final class ComparisonCostTests: XCTestCase {
   }
 
   func testTheVerdictCallsTheCheaperDesignCheaperAndGivesThePricesThatCount() throws {
-    let outcomes = try ["managed:", ""].map {
+    var outcomes = try ["managed:", ""].map {
       try outcome("controlPlane: \($0)aws:us-east-1, nodes: 60")
     }
+    (outcomes[0].name, outcomes[1].name) = ("managed", "own")
     var prices = InfrastructurePrices()
     prices.node = 1_200_500_000
     let summary = ReportSummary(outcomes, prices: prices)
     let cost = try XCTUnwrap(summary.verdict().findings.first { $0.row == .cost }).brief
-    XCTAssertTrue(cost.contains(/^A .*is cheaper than B/), cost)
+    XCTAssertTrue(cost.contains(/^Managed does better: in own, a month costs \$[\d,]+ more/), cost)
     let notes = summary.assumptions.joined()
     for words in ["$1,200.50 a month", "control plane $72 ("] {
       XCTAssertTrue(notes.contains(words), notes)

@@ -18,7 +18,8 @@ final class EndUserReportTests: XCTestCase {
           """
         try yaml.write(toFile: "\(folder)/shop.yaml", atomically: true, encoding: .utf8)
         let stage = Stage(simulator: .experiments)
-        XCTAssertEqual(stage.run("run", "\(folder)/shop.yaml", "--seed", "1"), .done)
+        XCTAssertEqual(
+          stage.run("run", "\(folder)/shop.yaml", "--seed", "1", "--chart", "answer"), .done)
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         XCTAssertTrue(text.contains("call, p99 no answer b"), text)
       }
@@ -44,7 +45,7 @@ final class EndUserReportTests: XCTestCase {
         let stage = Stage(simulator: .experiments)
         XCTAssertEqual(stage.run("run", "\(folder)/shop.yaml"), .done)
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        XCTAssertTrue(text.contains("call, median 1"), text)
+        XCTAssertTrue(text.contains(/^Service call latency .* 10 ms 1\d ms/), text)
         XCTAssertTrue(text.contains("Users are down for"), text)
         XCTAssertTrue(text.contains("because of the overload of the pods of shop"), text)
       }

@@ -20,7 +20,8 @@ final class FairComparisonTests: XCTestCase {
     + "leader: us-west-2 }]\n"
 
   private func plan(_ yaml: String) throws -> Plan {
-    let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "design.yaml")
+    let name = yaml.contains(Self.stretched) ? "wide" : "local"
+    let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "\(name).yaml")
     return try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(yaml)")
   }
 
@@ -102,10 +103,10 @@ final class FairComparisonTests: XCTestCase {
       return ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
     }
     let same = try verdict([10, 10])
-    XCTAssertTrue(same.contains("trade-off: B does better on the API downtime"), same)
+    XCTAssertTrue(same.contains("Wide does better on the API downtime"), same)
     let different = try verdict([10, 5])
     XCTAssertTrue(
-      different.contains("different faults") && !different.contains("Overall"), different)
+      different.contains("different faults") && !different.contains("does better"), different)
   }
 
   func testOfTwoDesignsThatStayDownTheOneThatLosesFewerRegionsDoesBetter() throws {
@@ -116,8 +117,8 @@ final class FairComparisonTests: XCTestCase {
       try plan(Self.regions + $0 + rest).simulated(seed: 1)
     }
     let verdict = ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
-    XCTAssertTrue(verdict.contains("regions that do not recover is 2 in A and 1 in B"), verdict)
-    XCTAssertFalse(verdict.contains("A does better") || verdict.contains("same median"), verdict)
+    XCTAssertTrue(verdict.contains("in local, 2 regions do not recover"), verdict)
+    XCTAssertFalse(verdict.contains("Local does better"), verdict)
   }
 
   func testSwappingTwoDesignsSwapsTheResult() throws {
@@ -125,7 +126,8 @@ final class FairComparisonTests: XCTestCase {
     try forEverySeed(count: LongRun.choose(quick: 1, sample: 12, long: 150)) { draws in
       let design = RandomDesign(&draws)
       let rival = design.rival(&draws)
-      let outcomes = try [design, rival].map { try $0.outcome() }
+      var outcomes = try [design, rival].map { try $0.outcome() }
+      (outcomes[0].name, outcomes[1].name) = ("one", "other")
       let context = "\(design.text)\n\(rival.text)"
       XCTAssertTrue(outcomes.haveSameFaults, context)
       let summaries = [outcomes, outcomes.reversed()].map { ReportSummary($0) }
@@ -135,11 +137,8 @@ final class FairComparisonTests: XCTestCase {
           table.best(in: row).map { 1 - $0 }, swapped.best(in: row), "\(row) \(context)")
       }
       XCTAssertEqual(table.isComparable.failures, table.isComparable.normal, context)
-      let rankings = summaries.map {
-        $0.verdict().sentences.first { $0.contains(/^Overall|^The choice|^The designs have/) }
-      }
-      XCTAssertEqual(
-        rankings[0]?.replacing(/\b[AB]\b/) { $0.output == "A" ? "B" : "A" }, rankings[1], context)
+      let rankings = summaries.map { $0.verdict().lead.prefix { $0 != ":" } }
+      XCTAssertEqual(rankings[0], rankings[1], context)
     }
   }
 
@@ -192,7 +191,8 @@ final class FairComparisonTests: XCTestCase {
       let summary = ReportSummary(outcomes)
       XCTAssertLessThan(summary.table.cards[1][.staleReads]?.value ?? .max, 120_000)
       let verdict = summary.verdict().sentences.joined(separator: " ")
-      XCTAssertTrue(verdict.contains("and A on the share of stale reads"), verdict)
+      XCTAssertTrue(
+        verdict.contains(/does better on .* price is that in local, synchronizing/), verdict)
     }
   }
 

@@ -93,6 +93,6 @@ final class FederationAnswerTests: XCTestCase {
     }
     XCTAssertEqual(ScorecardTable(all).best(in: .podsMissingFor), [1], text)
     XCTAssertTrue(
-      text.contains("D: Preset karmada-pull with default settings; failover is off"), text)
+      text.contains("pull: Preset karmada-pull with default settings; failover is off"), text)
   }
 }

@@ -93,9 +93,9 @@ final class FirstScreenTests: XCTestCase {
       ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
     }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
-    XCTAssertTrue(story.contains("before the fault, the median write latency"), story)
+    XCTAssertTrue(story.contains("price is that in stretched, the median write takes"), story)
     XCTAssertTrue(
-      story.hasPrefix("B (stretched) is 3.4 times better than A: the API downtime"), story)
+      story.hasPrefix("Stretched does better on the API downtime"), story)
   }
 
   private func check(_ outcome: Outcome, _ screen: String, _ met: [Met], _ story: String) throws {

@@ -29,7 +29,7 @@ final class HelpSnapshotTests: XCTestCase {
       XCTAssertEqual(outside.options.map(\.label), spec?.options.map(\.label), outside.name)
     }
 
-    for words in [[], ["--help"], ["-h"], ["help"]] {
+    for words in [["--help"], ["-h"], ["help"]] {
       let stage = Stage()
       XCTAssertEqual(stage.run(words), .done)
       XCTAssertEqual(stage.printed, Invocation.rootHelp, "\(words)")

@@ -53,7 +53,7 @@ final class KubernetesReportTests: XCTestCase {
         fault(#""kind": "nodeLoss", "count": 1"#), keys: keys, "--format", format)
       for phrase in [
         "Up to 33% of the pods are missing for",
-        "`kubernetes.nodeGrace` is 12s", "dead nodes",
+        "because of the grace period", "toleration 2 s",
       ] {
         XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)")
       }

@@ -66,7 +66,7 @@ final class LastWaitTests: XCTestCase {
     let report = try PrintedReport.of(
       Self.zoneLoss,
       Self.onlyReplica + ["services.cart.dependsOn=db", "load=[\(loads.joined(separator: ","))]"])
-    XCTAssertTrue(report.verdict[0].hasPrefix("Users of web and cart are down"), report.screen)
+    XCTAssertTrue(report.verdict[0].hasPrefix("Users of cart and web are down"), report.screen)
   }
 
   func testEveryRowWithAHarmHasOneWeight() {

@@ -95,7 +95,7 @@ final class RankedHarmTests: XCTestCase {
         "faults: [{ at: 5s, kind: regionLoss, region: b }]")
       let report = try check(text, leadsWith: "Users of ")
       let subjects = report.findings.compactMap {
-        $0.prefixMatch(of: /Users of \w+ in every region/)?.output
+        $0.prefixMatch(of: /Users of [\w ]+ in every region/)?.output
       }
       XCTAssertEqual(!subjects.isEmpty, isEverywhere, report.screen)
       XCTAssertEqual(Set(subjects).count, subjects.count, report.screen)
@@ -173,7 +173,7 @@ final class RankedHarmTests: XCTestCase {
     }
     let overloaded = try screen("disk=900ms,1ms")
     XCTAssertTrue(
-      overloaded.contains("B (disk=1ms) is better than A: the share of failed"), overloaded)
+      overloaded.contains(/disk=1ms does better: in disk=900ms, [^.]* requests fail/), overloaded)
     let equal = try screen("quota=1GB,2GB")
     XCTAssertTrue(equal.contains("No design is clearly better: "), equal)
   }
@@ -185,8 +185,8 @@ final class RankedHarmTests: XCTestCase {
     let output = try Programs.fastest().output(
       of: ["compare", "-", "--seeds", "1", "--vary", "services.shop.maxReplicas=2,3"], input: text)
     let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
-    XCTAssertTrue(screen.contains(/; in [AB], that is because[^;]*maxReplicas` is/), screen)
-    XCTAssertFalse(screen.contains(/(in B|designs), because[^;]*maxReplicas` is/), screen)
+    XCTAssertTrue(screen.contains(/n maxReplicas=(\d), users are down.*maxReplicas` is \1/), screen)
+    XCTAssertFalse(screen.contains("much as in"), screen)
   }
 
   func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
@@ -221,7 +221,7 @@ final class RankedHarmTests: XCTestCase {
     let output = try Programs.release().output(of: arguments, input: text)
     let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
     XCTAssertTrue(
-      screen.contains("B (tool=flux) is better than A: the time in which nothing"), screen)
-    XCTAssertTrue(screen.contains("Overall, B does better."), screen)
+      screen.contains("tool=flux does better: in tool=argocd, nothing can be"), screen)
+    XCTAssertFalse(screen.contains("The price is"), screen)
   }
 }

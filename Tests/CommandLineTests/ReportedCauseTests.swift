@@ -32,7 +32,7 @@ final class ReportedCauseTests: XCTestCase {
     }
     XCTAssertTrue(
       report.verdict[0].hasSuffix("because of the loss of etcd's quorum."), report.screen)
-    XCTAssertTrue(report.screen.contains("not recovered after"), report.screen)
+    XCTAssertTrue(report.screen.contains(" s, ongoing"), report.screen)
     XCTAssertFalse(report.screen.contains("nodeGrace"), report.screen)
   }
 

@@ -53,10 +53,12 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testTheDiagramEndsWithTheMeanLatencyWhereverTheMembersAre() throws {
-    for (members, lanes) in [("a: 1, b: 1, c: 1", 3), ("a: 3", 2), ("a: 2, c: 1", 2)] {
-      let run = try outcome(
-        "groups: [{ name: etcd, members: { \(members) }, leader: a }]\n"
-          + "load: [{ from: c, arrivals: { fixed: 5/s } }]")
+    let hub = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: hubPush }\n"
+    let local = ["a: 3", "a: 2, c: 1"].map {
+      Self.stretched.replacing("a: 1, b: 1, c: 1", with: $0)
+    }
+    for (members, lanes) in zip([Self.stretched, hub] + local, [3, 2, 2, 2]) {
+      let run = try outcome(members + "load: [{ from: c, arrivals: { fixed: 5/s } }]")
       let diagram = try XCTUnwrap(AverageWrite(run, Scorecard(run)), members).diagram
       let mean = try XCTUnwrap(run.value(.writeLatency, .mean).merged)
       XCTAssertEqual(diagram.lanes.count, lanes, members)
@@ -85,12 +87,22 @@ final class ScreenContentTests: XCTestCase {
     XCTAssertNil(AverageWrite(run, Scorecard(run)))
   }
 
+  func testFailedCallsAreNoOutageOfEtcd() throws {
+    let run = try outcome(
+      Self.federated + """
+        load: [{ from: c, arrivals: { fixed: 10/s } },
+               { from: c, operation: call, arrivals: { fixed: 10/s }, timeout: 1s }]
+        faults: [{ at: 8s, kind: partition, isolate: c }]
+        """)
+    XCTAssertEqual([.callDowntime, .apiDowntime].map(Scorecard(run).showsHarm), [true, false])
+  }
+
   func testClustersAreNamedAndNotPooled() throws {
     let text = """
       groups: [{ name: one, members: { a: 1 } }, { name: two, members: { a: 1 } }]
       load:
-        - { from: a, group: one, arrivals: { fixed: 25/s } }
-        - { from: a, group: two, arrivals: { fixed: 25/s } }
+        - { from: a, to: one, arrivals: { fixed: 25/s } }
+        - { from: a, to: two, arrivals: { fixed: 25/s } }
       faults: [{ at: 8s, kind: crash, group: two, target: leader }]
       """
     try expect(
@@ -109,6 +121,7 @@ final class ScreenContentTests: XCTestCase {
       """)
     try expect(
       [run], #"trip to the cluster 4\d ms"#, #"trip to db in c 10\d ms"#, "primary of db in c")
+    XCTAssertFalse(try ScreenRules.check([run]).contains("per second"), "No load is a closed loop.")
     let mean = try XCTUnwrap(run.value(.callLatency, .mean).merged)
     let legs = run.wholeRunRecords(.callLeg).reduce(0) { $0 + $1.scalar }
     XCTAssertEqual(legs, mean, accuracy: mean / 50)

@@ -26,7 +26,7 @@ final class ChartTests: XCTestCase {
         calm[index].runs[run].records.removeAll { $0.metric.entry.kind == .scalar }
       }
     }
-    for (all, title) in [(outcomes, "over time"), (calm, "by percentile")] {
+    for (all, title) in [(outcomes, "Why "), (calm, "(log scale)")] {
       for count in 1...4 {
         let screen = lines(Array((all + all).prefix(count)), ReportOptions())
         let text = screen.joined(separator: "\n")

@@ -51,7 +51,7 @@ final class DrawnTests: XCTestCase {
     let lines = rows(pair(base, other), width: 80)
     XCTAssertTrue(
       lines.contains(
-        "metric                        A median    B median  B vs A  95% CI       verdict"))
+        "median of the seeds          stretched   federated  change  95% CI       verdict"))
     XCTAssertTrue(
       lines.contains(
         "time to converge                156 ms     3.17 ms   ÷49.3  [48.4, 50.0] better"),
@@ -67,7 +67,7 @@ final class DrawnTests: XCTestCase {
       let row = lines.first { $0.hasPrefix("time to converge") } ?? ""
       XCTAssertTrue(row.hasSuffix("÷49.3  [48.4, 50.0] better  ok"), "\(row)")
       XCTAssertTrue(row.contains("156 ms [153, 159]"), "\(row)")
-      XCTAssertTrue(lines.contains { $0.hasSuffix("B vs A  [95% CI]     verdict expect") })
+      XCTAssertTrue(lines.contains { $0.hasSuffix("change  [95% CI]     verdict expect") })
     }
 
     do {

@@ -1,9 +1,10 @@
 extension Metric {
   /// The metrics that say why a harm lasted and whether it ended, in the order of all output.
   static let causeMetrics: [Metric] = [
-    .unrecovered, .stillBlockedBy, .callDowntimeBy, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
+    .unrecovered, .stillBlockedBy, .callDowntimeBy, .callDowntimeOverlap, .callLeg,
+    .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
-    .podOutageStart, .callDowntimeOverlap, .keepAliveTimeouts, .callLeg,
+    .podOutageStart,
   ]
 
   public static let unrecovered: Metric = Metric(

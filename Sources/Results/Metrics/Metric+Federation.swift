@@ -1,12 +1,13 @@
 extension Metric {
   /// The metrics of federations, in the order of all output.
   static let federationMetrics: [Metric] = [
-    .syncLag, .statusLag, .apiCalls, .agentExits, .lagShare, .changesMade, .changesDelivered,
+    .syncLag, .endpointChanges, .discoveryLag, .statusLag, .apiCalls, .agentExits, .lagShare,
+    .changesMade, .changesDelivered,
     .changesLost, .changesPending,
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
-    .federationResyncs, .endpointChanges, .discoveryLag,
+    .federationResyncs,
   ]
 
   public static let syncLag = Metric(

@@ -6,7 +6,7 @@ import FedsimText
 struct DisruptionDescription {
   @Indirect var outcome: Outcome
 
-  /// What happened, such as "eu-central-1 is lost for 2 min"; nil if nothing did.
+  /// What happened, such as "eu-central-1 is lost for 120 s"; nil if nothing did.
   var clause: String? {
     let events = occurredEvents
     guard let first = events.first else { return nil }
@@ -37,11 +37,11 @@ struct DisruptionDescription {
     event.clause.isEmpty ? "\"\(event.text)\" happens" : outcome.withoutProvider(event.clause)
   }
 
-  /// Returns " for 2 min" or " for the rest of the run"; empty for an event without a duration.
+  /// Returns " for 120 s" or " for the rest of the run"; empty for an event without a duration.
   private func durationClause(_ event: Outcome.FaultSummary) -> String {
     guard let start = event.start, let end = event.end, end > start else { return "" }
     return end >= outcome.duration
-      ? " for the rest of the run" : " for \(PlainNumber.duration(end - start))"
+      ? " for the rest of the run" : " for \(Quantity.duration.plainText(end - start))"
   }
 
   /// A sentence for each step that failed or was still in progress at the end.

@@ -113,7 +113,7 @@ struct Breakdown {
   /// Returns the sentence that names the main part.
   func sentence(in outcome: Outcome) -> String {
     let part = Part("", cause, gain)
-    let scale = PlainNumber.commonScale(for: [total, part.amount])
+    let scale = PlainNumber.commonScale(for: [total])
     let cause = part.cause.textWithSetting(in: outcome, scale: unit == .nanoseconds ? scale : nil)
     let isWhole = part.amount >= total - total / 50
     guard unit == .nanoseconds else {
@@ -155,6 +155,8 @@ struct Breakdown {
       ? "\(subject.capitalizedFirst) \(Quantity.duration.plainText(total))"
       : "Causes of the \(subject)"
   }
+
+  var hasSeveralParts: Bool { parts.count { $0.amount >= total / 50 } > 1 }
 
   /// The title of a time, followed by the parts that take at least a fiftieth of it.
   var summary: String {

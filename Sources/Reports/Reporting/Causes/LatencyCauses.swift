@@ -18,7 +18,10 @@ struct LatencyCauses {
 
   /// Returns the parts of the mean latency in the figure's region, or those of its tail.
   func breakdown(_ operation: Attribution.Operation) -> Breakdown? {
-    let origin = figure.region.map { " from \(outcome.withoutProvider($0))" } ?? ""
+    let target = figure.filter[.cluster].map { " to the cluster \($0)" } ?? ""
+    let origin =
+      (figure.region.map { " from \(outcome.withoutProvider($0))" } ?? "")
+      + (isKubernetes ? "" : target)
     let words = PeriodWords(outcome)
     let period =
       outcome.isDisturbed

@@ -45,7 +45,7 @@ extension MeasuredCauses {
       return Breakdown.Part(title, text, nil, time)
     }
     let rest = parts.reduce(mean) { $0 &- $1.amount }
-    let called = outcome.settings[.calledService, of: load[.load] ?? ""].map { " of \($0)" } ?? ""
+    let called = means.count { $0 > 0 } > 1 ? " of the load \(load[.load] ?? "")" : ""
     return Breakdown(
       .callMedian, "the average call\(called)\(place(of: figure)) takes",
       parts + [.init("lookups and retries", "lookups and retries", nil, rest)])

@@ -25,24 +25,28 @@ struct StoryChart {
     guard !outcomes.contains(where: \.runs.isEmpty) else { return nil }
     let harms = causes.flatMap(\.card.harms)
     let loads = outcomes[0].labelValues(.load, of: .callsOffered)
+    let hasServices = outcomes[0].labelValues(.service, of: .readyCapacity).count > 1
     let isPooled = loads.contains { outcomes[0].settings[.calledService, of: $0] != nil }
     let kinds: [(title: String, rows: [ScoreRow], series: (SeedResult) -> [SeriesRecord])] = [
       (
-        "Successful calls\(isPooled ? " of all services" : "")", [.callsFailed],
+        "Successful calls\(isPooled ? " of all services" : "")", [.callDowntime, .callsFailed],
         { Self.successes(in: $0, ofCalls: true) }
       ),
       (
         "Successful API requests", [.apiDowntime, .requestsFailed],
         { Self.successes(in: $0, ofCalls: false) }
       ),
-      ("Running pods", [.podsMissingFor], { [Self.pods(in: $0)].compactMap(\.self) }),
+      (
+        "Running pods\(hasServices ? " of the worst service" : "")", [.podsMissingFor],
+        { [Self.pods(in: $0)].compactMap(\.self) }
+      ),
       ("Replication lag (log scale)", [.lagMedian, .lagLongest], Self.lags),
     ]
     let outages = kinds.dropLast().filter { $0.rows.contains(where: harms.contains) }
     let recovery =
       causes.count > 1
       ? nil
-      : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.gain < $0.total / 100 * 98 }
+      : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.hasSeveralParts }
     (self.outcomes, self.recovery, isLag) = (outcomes, recovery, outages.isEmpty)
     runs = causes.map { causes in
       causes.outcome.runs[causes.card.harms.first.flatMap { causes.card[$0]?.worstRun } ?? 0]
@@ -156,7 +160,8 @@ struct StoryChart {
     return runs.enumerated().map { (outcomes.shortNames[$0], $1) }
   }
 
-  /// Returns the chart for a terminal, with a strip for each curve. The lowest bar means zero.
+  /// Returns the chart for a terminal, with a strip for each curve. The lowest bar means zero,
+  /// and the highest leaves a gap to the next strip.
   func lines(in frame: ReportFrame) -> [Line] {
     guard frame.draws else { return [] }
     func labels(_ curve: Curve) -> (left: String, right: String) {
@@ -170,7 +175,7 @@ struct StoryChart {
       frame.titleLines(title)
         + curves.map { curve in
           let cells = heights(of: curve.series, count: plot.columns).map {
-            frame.charset.verticalBar(eighths: $0.map { 1 + Int($0 * 7) } ?? 0)
+            frame.charset.verticalBar(eighths: $0.map { 1 + Int($0 * 6) } ?? 0)
           }
           let (left, right) = labels(curve)
           return plot.labeledRow(left, String(cells), right, style: .series(curve.style))
@@ -229,7 +234,7 @@ struct StoryChart {
       return .lineChart(
         LineChart(
           title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
-          yTicks: ticks, curves: lines, height: 100, bands: Array(faults.prefix(8)),
+          yTicks: ticks, curves: lines, height: 100,
           lanes: ReplayView.Lane.packing(faults, title: "")))
     }
   }

@@ -39,12 +39,12 @@ struct ComparisonTable {
   }
 
   var table: ReportTable {
-    var table = ReportTable("metric", labels: rows.map(\.measure.title))
+    var table = ReportTable("median of the seeds", labels: rows.map(\.measure.title))
     table.fills = true
     for index in outcomes.indices {
       let (width, gap) = (isPair ? 10 + index : 9, frame.isWide && isPair && index > 0 ? 2 : 1)
       table.add(
-        .init(title: "\(names[index]) median", preferred: width, gap: gap, style: .series(index)),
+        .init(title: names[index], preferred: width, gap: gap, style: .series(index)),
         rows.map { $0.median(index) })
       if frame.isWide {
         let column: ReportTable.Column =

@@ -1,7 +1,7 @@
 import FedsimScorecards
 
 /// A sentence of a verdict.
-struct Finding {
+struct VerdictLine {
   /// When a short verdict has the sentence. One that is wanted goes before the details of others.
   enum Need { case wanted, optional, onlyWithNewCause }
 
@@ -41,7 +41,7 @@ struct Conclusion {
 
   /// The sentences that come before any result, such as that the command was interrupted.
   var alerts: [String]
-  var findings: [Finding]
+  var findings: [VerdictLine]
   /// The causes that the findings do not give.
   var causes: [String] = []
   var context: [String] = []
@@ -64,18 +64,18 @@ struct Conclusion {
 
   /// Returns those of `all` that say more than a row of the table, in at most `maxWords` words.
   /// Only the causes of several harms that have not ended can take more.
-  static func abridging(_ all: [Finding]) -> [Finding] {
+  static func abridging(_ all: [VerdictLine]) -> [VerdictLine] {
     var causes: Set<String?> = [nil]
     var rest = all.enumerated().filter { index, finding in
       let cause = finding.reason.map { $0.cause?.brief ?? $0.cause?.text ?? $0.brief }
       return causes.insert(cause).inserted || index == 0 || finding.need != .onlyWithNewCause
     }.map(\.element)[...]
     let mayExceed = rest.count(where: \.isUnended) > 1
-    var (kept, words): ([Finding], Int) = ([], 0)
+    var (kept, words): ([VerdictLine], Int) = ([], 0)
     while var next = rest.popFirst() {
       let room = maxWords - words - rest.reduce(0) { $0 + ($1.isUnended ? $1.lengths[1] : 0) }
       let wanted = rest.filter { $0.need == .wanted && !$0.isUnended }.map(\.lengths)
-      let isRequired = kept.isEmpty || next.isUnended
+      let isRequired = kept.isEmpty || next.isUnended || mayExceed && next.need == .wanted
       let limits = [
         isRequired && mayExceed ? .max : room - wanted.reduce(0) { $0 + $1[1] },
         isRequired ? room : room - wanted.reduce(0) { $0 + $1[2] },

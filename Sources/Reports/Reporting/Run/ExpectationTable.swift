@@ -106,7 +106,8 @@ extension Judgement.Item {
         value == 0 || Int128(value) * 10 >= Int128(scale.size) && value / scale.size < 10_000
       return fitsScale ? scale.text(value) : quantity.text(value, unit: unit)
     }
-    return ("\(sign) \(scale.shortText(rule.limit))", measured ?? "-", seeds)
+    let isNone = isRounded && rule.limit == 0 && rule.comparison == .atMost
+    return (isNone ? "none" : "\(sign) \(scale.shortText(rule.limit))", measured ?? "-", seeds)
   }
 }
 

@@ -52,7 +52,7 @@ struct ReportSummary {
     let (harms, calm) = (headline.findings.filter { $0.row != nil }, headline.unharmed)
     let more =
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
-    let found = Conclusion.abridging(harms + more.map { Finding($0) })
+    let found = Conclusion.abridging(harms + more.map { VerdictLine($0) })
     return Conclusion(alerts: alerts, findings: found.isEmpty ? headline.findings : found)
   }
 

@@ -7,7 +7,7 @@ extension Headline {
   private var names: [String] { table.names.map(\.text) }
 
   /// Returns the findings, the most important first.
-  var comparison: [Finding] {
+  var comparison: [VerdictLine] {
     let isRanked = table.isComparable.normal && table.isComparable.failures
     var winners = Array(table.cards.indices)
     var (wins, prices): ([(row: ScoreRow, loser: Int)], [ScoreRow]) = ([], [])
@@ -62,7 +62,7 @@ extension Headline {
   }
 
   /// Returns the findings on what `winner` gives up: the `rows`, fresh data and money.
-  private func price(of winner: Int, over loser: Int, in rows: [ScoreRow]) -> [Finding] {
+  private func price(of winner: Int, over loser: Int, in rows: [ScoreRow]) -> [VerdictLine] {
     let (card, cheapest) = (table.cards[winner], table.best(in: .cost))
     let lags = card[.lagMedian] != nil && table.cards[loser][.lagMedian] == nil
     let isDearer = !table.isCostOfTraffic && !cheapest.isEmpty && !cheapest.contains(winner)
@@ -79,19 +79,25 @@ extension Headline {
   /// Returns the sentence on the figure of `design` in `row`, which also names the designs that
   /// have the same harm for the same reason.
   private func finding(
-    _ row: ScoreRow, _ design: Int, _ opening: String = "", need: Finding.Need = .onlyWithNewCause
-  ) -> Finding {
+    _ row: ScoreRow, _ design: Int, _ opening: String = "",
+    need: VerdictLine.Need = .onlyWithNewCause
+  ) -> VerdictLine {
     let card = table.cards[design]
     let statement = Statement(causes: causes[design], provider: table.provider)
     let claim = relativeClaim(row, design) ?? statement.claims(about: row)[0]
+    func cause(in design: Int) -> String? {
+      causes[design].reason(for: row)?.cause?.textWithSetting(in: outcomes[design])
+    }
     let alike = names.indices.filter {
       $0 != design && table.cards[$0].showsHarm(row)
+        && table.cards[$0][row]?.isEverywhere == card[row]?.isEverywhere
+        && (card[row]?.isEverywhere == true || table.cards[$0][row]?.region == card[row]?.region)
         && table.lowest(in: row).contains($0) == table.lowest(in: row).contains(design)
         && !row.isClearlyWorse(card[row]?.bound, than: table.cards[$0][row]?.bound)
-        && causes[$0].reason(for: row)?.cause == causes[design].reason(for: row)?.cause
+        && cause(in: $0) == cause(in: design)
     }
     let others = alike.isEmpty ? "" : ", much as in \(alike.map { names[$0] }.listed)"
-    var found = Finding(row, claim, opening: "\(opening)in \(names[design])\(others), ")
+    var found = VerdictLine(row, claim, opening: "\(opening)in \(names[design])\(others), ")
     (found.designs, found.need) = ([design] + alike, need)
     found.isUnended = card.isUnended(row)
     return found

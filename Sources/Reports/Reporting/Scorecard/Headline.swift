@@ -8,7 +8,7 @@ struct Headline {
   let table: ScorecardTable
   let causes: [MeasuredCauses]
   /// The findings, the most important first. There is at least one.
-  private(set) var findings: [Finding] = []
+  private(set) var findings: [VerdictLine] = []
   /// The sentences on the faults, on what was not harmed and on normal operation.
   private(set) var context: [String] = []
 
@@ -22,13 +22,14 @@ struct Headline {
     (findings, clauses) = causes.count > 1 ? (comparison, faults + clients + unharmed) : single
     if findings.isEmpty {
       findings = [
-        Finding(clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
+        VerdictLine(
+          clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
       ]
     }
     context = clauses.map { $0.capitalizedFirst + "." }
   }
 
-  private var single: ([Finding], [String]) {
+  private var single: ([VerdictLine], [String]) {
     let (card, causes) = (table.cards[0], causes[0])
     let statement = Statement(causes: causes, provider: table.provider)
     let harms = table.harms.filter { !statement.isPartOfAnother($0) }
@@ -36,11 +37,11 @@ struct Headline {
     // A second figure of the same failure comes after the first figures of other failures.
     let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
     let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
-    var findings: [Finding] = []
+    var findings: [VerdictLine] = []
 
     for row in harms where chosen.contains(row) || card.isUnended(row) || row == .dataLoss {
       for claim in statement.claims(about: row) {
-        findings.append(Finding(row, claim, after: findings.last?.reason))
+        findings.append(VerdictLine(row, claim, after: findings.last?.reason))
         findings[findings.count - 1].isUnended = card.isUnended(row)
       }
     }
@@ -51,7 +52,7 @@ struct Headline {
     let normal = beforeTheFault(
       (latency + others.prefix(max(0, 2 - harms.count))).map(statement.clause))
     if findings.isEmpty, let overload = causes.overloads.first {
-      findings = [Finding(overload)]
+      findings = [VerdictLine(overload)]
     }
     guard findings.isEmpty else { return (findings, faults + clients + unharmed + normal) }
     let isDisturbed = outcomes[0].isDisturbed

@@ -34,7 +34,10 @@ struct AverageWrite {
       (latency.trip(sender, home) &- split.floor.clientRoundTrip).magnitude / 2
         + (latency.trip(home, leader) &- split.floor.leaderRoundTrip).magnitude / 2
     }
-    let member = homes.compactMap(outcome.regionIndex).min { mismatch($0) < mismatch($1) } ?? leader
+    // A client of a hub is served outside of its own cluster.
+    let member =
+      ([leader] + homes.compactMap(outcome.regionIndex)).min { mismatch($0) < mismatch($1) }
+      ?? leader
     let voter = outcome.regionIndex(ofMember: split.deciders.first?.member ?? "") ?? leader
     let stops = [client, sender, member, leader, voter]
     let goals = [
@@ -50,7 +53,7 @@ struct AverageWrite {
       "the average write from \(names[client])"
       + (latency.outcome.runs.count < outcome.runs.count ? " with this leader" : "")
     diagram.lanes = stops.distinct.map {
-      .init(id: $0, name: names[$0] + ($0 == leader ? " (etcd leader)" : ""), role: "", rank: 0)
+      .init(id: $0, name: names[$0], role: $0 == leader ? "etcd leader" : "", rank: 0)
     }
     addSteps(along: stops + stops.dropLast().reversed(), split.mean, apiTrip: apiTrip)
   }
@@ -76,12 +79,20 @@ struct AverageWrite {
 
   func blocks(title: String, in frame: ReportFrame) -> [ReportBlock] {
     let unit = frame.options.timeUnit
+    var diagram = diagram
+    for index in diagram.steps.indices { diagram.steps[index].isAwaited = frame.format == .html }
+    // A role beside its name saves a line.
+    for (index, lane) in diagram.lanes.enumerated()
+    where !lane.role.isEmpty && frame.format != .html {
+      diagram.lanes[index].name += " (\(lane.role))"
+      diagram.lanes[index].role = ""
+    }
     let picture: ReportBlock =
       frame.format == .html
       ? .diagram(PageDiagram(diagram, unit: unit))
       : frame.draws
         ? .lines(TerminalDiagram(diagram, limit: 8, in: frame).lines)
         : .list(diagram.list(unit: unit))
-    return [.emphasized("\(title): \(subject)"), picture]
+    return [.emphasized(title), picture]
   }
 }

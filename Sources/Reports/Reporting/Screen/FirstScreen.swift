@@ -29,13 +29,13 @@ struct FirstScreen {
 
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
-    write + ReportBlock.paragraphs(stages)
+    ReportBlock.paragraphs([stages, call]) + write
       + table.blocks(count: max(8, table.essentialCount), without: nil, expectations: checks.rows)
   }
 
   /// The screen with as many extras as fit, in the order of their importance.
   var blocks: [ReportBlock] {
-    let (expectations, write, latency, stages) = (checks.rows, write, latency, stages)
+    let (expectations, write, latency) = (checks.rows, write, latency)
     let (strips, chart) = (latency?.lines(in: frame) ?? [], story?.lines(in: frame) ?? [])
     let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
     let notes = warnings + summary.assumptions
@@ -51,9 +51,11 @@ struct FirstScreen {
       let tables = table.blocks(
         count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
         expectations: Array(expectations.prefix(count(.expectation))))
-      let events = (hasChart ? [] : faults) + stages.prefix(count(.stages))
+      let events = (hasChart ? [] : faults) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
-      var all: [ReportBlock] = [.paragraph(question), .lines(hasStrips ? strips : [])]
+      var all: [ReportBlock] = [
+        .paragraph(question), .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
+      ]
       all += [.group(count(.write) > 0 ? write : [])]
       all += [.group([.lines(hasChart ? chart : [])] + ReportBlock.paragraphs(events))]
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
@@ -62,8 +64,9 @@ struct FirstScreen {
     let first: [Extra] =
       expectations.map { _ in .expectation }
       + warnings.dropFirst(essential).prefix(1).map { _ in .note }
-    let main: [Extra] = first + [.story, .write, .row, .row, .stages, .row, .latency, .stages]
-    let lesser: [Extra] = [.row, .row, .note, .row, .row, .note, .note]
+    let rows = [Extra](repeating: .row, count: min(3, table.notableCount))
+    let main: [Extra] = first + [.story, .write] + rows + [.stages, .latency]
+    let lesser: [Extra] = [.row, .row, .row, .note, .row, .row, .note, .note]
     return blocks(
       (main + lesser).enumerated().reduce(into: []) { chosen, next in
         // A narrow terminal needs more lines for the same text.
@@ -98,17 +101,22 @@ struct FirstScreen {
     }
     for column in slowest {
       guard let path = AverageWrite(column.outcome, column.card) else { continue }
-      return path.blocks(
-        title: "Why \(column.name.isEmpty ? "etcd" : column.name) is slow", in: frame)
+      let period = latency?.row.isNormal == false ? " before the fault" : ""
+      let subject = column.name.isEmpty ? "writes are" : "\(column.name) is"
+      return path.blocks(title: "Why \(subject) slow: \(path.subject)\(period)", in: frame)
     }
     return []
   }
 
-  /// The parts of a single scenario's slow call, and the stages of its recovery.
-  private var stages: [String] {
-    let call =
-      report.isComparison ? nil : summary.causes[0].allBreakdowns.first { $0.row == .callMedian }
-    return [call, story?.recovery].compactMap(\.?.summary)
+  private var stages: String { story?.recovery?.summary ?? "" }
+
+  /// The parts of a single scenario's slow call; empty if the verdict gives its only part.
+  private var call: String {
+    guard !report.isComparison,
+      let found = summary.causes[0].allBreakdowns.first(where: { $0.row == .callMedian }),
+      found.hasSeveralParts || !summary.table.harms.isEmpty
+    else { return "" }
+    return found.summary
   }
 
   /// The first few violations and unmet expectations.

@@ -9,7 +9,7 @@ struct ScreenTable {
     let label: String
     /// A cell for each of the `columns`, or a single one for the whole scenario.
     let cells: [Span]
-    /// The row of the scorecard; nil for another figure.
+    /// The row of the scorecard in whose place it stands; nil for one that comes first.
     var source: ScoreRow?
   }
 
@@ -21,6 +21,8 @@ struct ScreenTable {
   /// The rows, the most important first. A screen always has the first `essentialCount`.
   private(set) var rows: [Row] = []
   private(set) var essentialCount: Int = 0
+  /// The number of further rows that are worth a longer screen.
+  private(set) var notableCount: Int = 0
 
   /// `featured` are the rows of which the verdict speaks.
   init(_ summary: ReportSummary, featured: [ScoreRow]) {
@@ -38,10 +40,10 @@ struct ScreenTable {
       + (designs[0].outcome.steps.isEmpty ? [] : [.rollout, .rolloutInFault])
     let essential = (always + unended + featured).distinct
     let asked: [ScoreRow] =
-      table.latencies + [.rollout, .rolloutInFault, .staleReads, .dataLossWindow, .cost]
+      table.latencies + [.rollout, .rolloutInFault, .drift, .staleReads, .dataLossWindow, .cost]
     let partial = asked.filter { row in table.cards.contains { $0[row] == nil } }
     let notable: [ScoreRow] =
-      designs.count > 1 ? table.differences + harms + partial : harms + asked
+      harms + (designs.count > 1 ? table.differences + partial : asked)
     let others = notable.distinct.filter {
       !essential.contains($0) && (!$0.has(.shownIfHarmed) || harms.contains($0))
     }
@@ -51,7 +53,11 @@ struct ScreenTable {
     }
     rows = essential.flatMap(rows(of:)) + ownRows
     essentialCount = rows.count
-    rows += (others.filter { !lesser.contains($0) } + lesser).flatMap(rows(of:))
+    rows += others.filter { !lesser.contains($0) }.flatMap(rows(of:))
+    notableCount = rows[essentialCount...].count {
+      designs.count == 1 || $0.source.map(harms.contains) == true
+    }
+    rows += lesser.flatMap(rows(of:))
   }
 
   /// Returns a row of the parts of a scenario, or else one for each design's worst region.
@@ -96,8 +102,11 @@ struct ScreenTable {
     let cells = figures.enumerated().map { index, figure -> Span in
       guard let figure else {
         if designs.count == 1 || table.cards[index][row] != nil { return Span("-", .faint) }
-        let isOneCluster = designs[index].outcome.clusters.count == 1
-        return isLag && isOneCluster ? Span("at once") : Span("not simulated", .faint)
+        guard isLag, designs[index].outcome.clusters.count == 1 else {
+          return Span("not simulated", .faint)
+        }
+        return Span(
+          row.isNormal || !table.cards[index].showsHarm(.apiDowntime) ? "at once" : "no answer")
       }
       var card = table.cards[designs.count > 1 ? index : 0]
       card[row] = figure
@@ -110,7 +119,8 @@ struct ScreenTable {
   /// The figures of the scenario's own steps and loads, and of the discovery of its services.
   private var ownRows: [Row] {
     func row(_ label: String, of metric: Metric, _ text: (Outcome) -> String?) -> Row? {
-      let texts = (columns.first?.divides(metric) == true ? columns : designs).map {
+      let isDivided = metric != .convergence && columns.first?.divides(metric) == true
+      let texts = (isDivided ? columns : designs).map {
         text($0.outcome)
       }
       return texts.allSatisfy { $0 ?? "none" == "none" }
@@ -118,7 +128,11 @@ struct ScreenTable {
     }
     func worst(_ label: String, _ metric: Metric, _ filter: Labels = .none) -> Row? {
       row(label, of: metric) { outcome in
-        let isOpen = outcome.hasData(.unrecovered, filter: Labels(.kind, metric.rawValue))
+        if metric == .rolloutTime, outcome.total(.rolloutsUnfinished, filter: filter) > 0 {
+          return "unfinished"
+        }
+        let outage = metric == .convergence ? .syncLag : metric
+        let isOpen = outcome.hasData(.unrecovered, filter: Labels(.kind, outage.rawValue))
         return outcome.value(metric, .max, filter: filter).present.max().map {
           Quantity(metric.entry.unit).plainText($0) + (isOpen ? ", ongoing" : "")
         }
@@ -127,35 +141,45 @@ struct ScreenTable {
     func values(_ label: LabelName, of metric: Metric) -> [String] {
       designs.flatMap { $0.outcome.labelValues(label, of: metric) }.distinct
     }
-    let loops = (values(.load, of: .operationsOffered) + values(.load, of: .callsOffered)).distinct
-      .filter { designs[0].outcome.settings[.closedLoopClients, of: $0] != nil }
+    let requests = RequestKind.allCases.map(\.metric)
+    let loops = requests.flatMap { values(.load, of: $0) }.distinct.filter { load in
+      designs.contains { $0.outcome.settings[.closedLoopClients, of: load] != nil }
+    }
     let rates = loops.prefix(3).map { load in
-      row("successes per second\(loops.count > 1 ? " of \(load)" : "")", of: .callsSucceeded) {
+      let metric = requests.first { values(.load, of: $0).contains(load) } ?? .writeLatency
+      return row("successes per second\(loops.count > 1 ? " of \(load)" : "")", of: metric) {
         outcome in
         let time = outcome.runs.reduce(0) { $0 &+ $1.endTime &- outcome.measurementStart(of: $1) }
-        let metric = [Metric.operationsSucceeded, .callsSucceeded].first {
-          outcome.hasData($0, filter: Labels(.load, load))
+        let count = requests.reduce(0) {
+          $0 &+ outcome.histogram($1, filter: Labels(.load, load)).count
         }
-        let count = metric.map { outcome.total($0, filter: Labels(.load, load)) }
-        return count.map { Overload.rateText(partsPerMillion($0, of: time / 1_000_000)) }
+        return count > 0 ? Overload.rateText(partsPerMillion(count, of: time / 1_000_000)) : nil
       }
     }
-    // The step of a Deployment has the row of its rollout.
-    let steps = values(.kind, of: .stepTime).filter { !$0.hasSuffix("Deployment") }.prefix(4).map {
+    let rollouts = values(.load, of: .rolloutPods).filter { name in
+      designs.contains { $0.outcome.steps.contains { $0.text == name } }
+    }
+    // A single rollout has a row of the scorecard.
+    var steps = rollouts.prefix(rollouts.count > 1 ? 4 : 0).map {
+      worst("step \($0)", .rolloutTime, Labels(.load, $0))
+    }
+    steps += values(.kind, of: .stepTime).filter { !$0.hasSuffix("Deployment") }.prefix(4).map {
       worst("step \($0), longest", .stepTime, Labels(.kind, $0))
     }
     let discovery = "changed endpoints discovered, longest"
     let unchanged = row(discovery, of: .discoveryLag) {
       $0.value(.endpointChanges, .value).present.max() == 0 ? "no change" : nil
     }
-    let others = [
-      worst("update conflicts", .conflicts),
-      worst("share of updates overwritten", .lostUpdateRatio),
-      worst(discovery, .discoveryLag) ?? unchanged,
+    let dead =
       worst("dead endpoint called for", .callsToDeadFor)
-        ?? worst("dead endpoint returned for", .resolveWrongFor),
-    ]
-    return (steps + rates + others).compactMap(\.self)
+      ?? worst("dead endpoint returned for", .resolveWrongFor)
+    var discovered = worst(discovery, .discoveryLag) ?? (dead == nil ? unchanged : nil)
+    discovered?.source = .lagTail
+    let recovery: [Metric] = [.convergence, .federationResyncs, .watchResumes, .watchRelists]
+    let others = ([.conflicts, .lostUpdateRatio] + (designs.count > 1 ? [] : recovery)).map {
+      worst($0.entry.title, $0)
+    }
+    return (steps + rates + others + [discovered, dead]).compactMap(\.self)
   }
 
   /// Returns the first `count` rows. Those of a whole scenario share a table with `expectations`,
@@ -172,7 +196,9 @@ struct ScreenTable {
     whole.add(.number("measured", gap: 2))
     if !expectations.isEmpty { whole.columns += [.text("expected", gap: 3), .text("", gap: 2)] }
     let blanks = whole.columns.dropFirst(2).map { _ in Span("") }
-    whole.rows = shown.filter { $0.count == 2 }.map { $0 + blanks } + expectations
+    whole.rows =
+      shown.filter { row in row.count == 2 && !expectations.contains { $0[0].text == row[0].text } }
+      .map { $0 + blanks } + expectations
     return [divided, whole].filter { !$0.rows.isEmpty }.map { .table($0) }
   }
 }

@@ -77,7 +77,11 @@ struct SweepData: Reportable {
       return []
     }
     let (names, texts) = (
-      rows.map { $0.values.joined(separator: ", ") }, rows.map { measures[0].text($0.firstNumber) }
+      rows.map { $0.values.joined(separator: ", ") },
+      rows.map {
+        allRequestsFail($0) && $0.firstNumber == nil
+          ? "no answer" : measures[0].text($0.firstNumber)
+      }
     )
     let plot = TerminalPlot(frame, left: names, right: texts)
     // On a linear scale, a much larger value would make the other bars invisible.

@@ -93,7 +93,12 @@ package struct SweepReport: Exportable, Sendable {
       if options.metrics == nil, let most = indexOfMostAffected(columns) {
         columns.insert(columns.remove(at: most), at: 0)
       }
-      return columns
+      // The distance shows in a federation's lag, because its writes stay local.
+      let lags = [Metric.syncLag, .discoveryLag].filter { lag in
+        options.metrics == nil && outcomes.common(\.roundTrips) == nil
+          && outcomes.contains { $0.hasData(lag) }
+      }
+      return lags.map { Measure.number($0, .p50, .none) } + columns
     }
     columns.removeAll {
       $0.metric == metric && $0.statistic == statistic && rule.filter.pairs.isEmpty
@@ -150,7 +155,14 @@ package struct SweepReport: Exportable, Sendable {
         ? "" : "Most of a write's time does not depend on the round trip.\(lag)")
     guard let broken = ordered.first(where: { $0.outcome.failingElections != nil }),
       let cause = broken.outcome.failingElections
-    else { return [growth, "etcd's timers hold up to \(place(ordered[ordered.count - 1]))."] }
+    else {
+      let last = ordered[ordered.count - 1]
+      let limit = RootCause("the election timeout", .electionTimeout).textWithSetting(
+        in: last.outcome)
+      let outlook =
+        write.first?.isStretched == true ? ", and would break as the round trip nears \(limit)" : ""
+      return [growth, "etcd's timers hold up to \(place(last))\(outlook)."]
+    }
     let last = paths.count == 1 ? stable.last { trip($0) < trip(broken) } : nil
     return [
       growth,

@@ -176,7 +176,7 @@ extension Plan {
   private var serviceSettings: [String: String] {
     let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
     var all: [String: String] = [:]
-    for load in loads {
+    for load in loads where load.apiServerZone == nil {
       guard case .closed(let count, _) = load.arrivals, count > 0 else { continue }
       all[.closedLoopClients, of: load.name] = "\(count)"
     }

@@ -53,17 +53,18 @@ extension PodObserver {
     return course
   }
 
-  /// Returns the constraint of `deployment` that only allows nodes which were lost with `node`.
+  /// Returns what would have kept a pod of `deployment` from the nodes that outlived `node`.
   private func obstacle(toReplacing deployment: ObjectID, on node: Int, since start: SimTime)
     -> Blocker?
   {
     guard let index = layout.service(ofDeployment: deployment) else { return nil }
     let (service, home) = (layout.services[index], layout.nodes[node])
+    func isLost(_ other: Int) -> Bool {
+      layout.spareNodes.contains(other) || nodes[other].offSince != nil
+        || nodes[node].offSince == nil && nodes[other].onSince >= max(start, nodes[node].onSince)
+    }
     func areLost(where isAllowed: (Int) -> Bool) -> Bool {
-      layout.podNodes.allSatisfy {
-        !isAllowed($0) || layout.spareNodes.contains($0) || nodes[$0].offSince != nil
-          || nodes[node].offSince == nil && nodes[$0].onSince >= max(start, nodes[node].onSince)
-      }
+      layout.podNodes.allSatisfy { !isAllowed($0) || isLost($0) }
     }
     let regions =
       service.replicasByRegion.isEmpty ? service.regions : [layout.locations[home].region]
@@ -72,9 +73,14 @@ extension PodObserver {
     {
       return .pinnedRegion
     }
-    guard service.isStateful || service.hasHardSpread, areLost(where: { layout.nodes[$0] == home })
-    else { return nil }
-    return service.isStateful ? .volumeZone : .spread
+    if service.isStateful || service.hasHardSpread, areLost(where: { layout.nodes[$0] == home }) {
+      return service.isStateful ? .volumeZone : .spread
+    }
+    guard nodes[node].offSince == nil, nodes[node].onSince > start else { return nil }
+    let room = layout.podNodes.reduce(0) {
+      $0 + (isLost($1) ? 0 : settings.maxPods) - objects.pods(on: $1).count
+    }
+    return room < 0 ? .noRoom : nil
   }
 
   /// Returns how far a pod of `deployment` on `node` has got toward its eviction since `start`.

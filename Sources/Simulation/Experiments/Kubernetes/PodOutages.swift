@@ -99,7 +99,8 @@ struct PodOutages: Sendable {
     let isBrief =
       end - min(end, incident.tainted) < incident.tainted - incident.began
       && end - incident.began <= settings.nodeGrace + settings.toleration
-    if end < now, isBrief || course.obstacle == .spread {
+    let isUnschedulable = [.spread, .noRoom].contains(course.obstacle)
+    if end < now, isBrief || isUnschedulable {
       return withoutNodes.overlaid(on: [
         OutageStage(name: Blocker.noPower.rawValue, from: incident.began, to: end),
         OutageStage(name: Blocker.podRestart.rawValue, from: end, to: now),
@@ -109,7 +110,7 @@ struct PodOutages: Sendable {
     // The grace period ends with the next pass of the node controller, at most 10 s later.
     let isQueued = marked - incident.takeover > settings.nodeGrace + .seconds(10)
     // An eviction does not free the name of a StatefulSet's pod, so its timers delay nothing.
-    let obstacle = course.obstacle == .spread ? nil : course.obstacle?.rawValue
+    let obstacle = isUnschedulable ? nil : course.obstacle?.rawValue
     let oldPod = obstacle ?? Blocker.oldPod.rawValue
     let removal = obstacle ?? course.removal ?? (course.isStateful ? oldPod : nil)
     let untilEviction: [(String, SimTime)] =

@@ -93,8 +93,8 @@ struct CallMetrics: Sendable {
   }
 
   /// Records what else would have failed a call of `load` that `began` then and has not ended.
-  mutating func record(hidden failures: [CallAttempt.Failure], of load: LoadIndex, began: SimTime) {
-    for failure in failures { loads[load]?.meter.recordWait(for: RootCause(failure), at: began) }
+  mutating func record(hidden: [CallAttempt.Failure], of load: LoadIndex, began: SimTime) {
+    for failure in hidden { loads[load]?.meter.recordWait(for: RootCause(failure), at: began) }
   }
 
   private mutating func record(_ call: CallRecord, in own: inout LoadMeasurements) {

@@ -42,8 +42,13 @@ extension ServiceClients {
     let others = services.indices.reduce(0) {
       $0 + ($1 == service ? 0 : table.replicas[$1][cluster])
     }
+    // A pod on a dead node counts as a replica until it is evicted.
+    let dead = table.podsByService[service].count {
+      table.cluster(ofPod: $0) == cluster && !table.pods[$0].isTerminating
+        && !table.nodes[table.pods[$0].node].runsPods
+    }
     let limits: [(blocker: Blocker, pods: Int)] = [
-      (.replicaLimit, services[service].maxReplicas ?? .max),
+      (.replicaLimit, (services[service].maxReplicas ?? .max) - dead),
       (.noRoom, nodes * (settings.maxPods - settings.podsPerNode) - others),
     ]
     return limits.filter { needed > Double($0.pods) }.map {

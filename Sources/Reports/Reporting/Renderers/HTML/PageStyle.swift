@@ -217,7 +217,7 @@ enum PageStyle {
       section { margin-top: 24px; }
       details:not([open]), .controls > * { display: none; }
       main { max-width: none; padding: 0; }
-      .scroll { overflow: visible; }
+      .scroll { overflow: visible; } .diagram > svg { min-width: 0; }
       .crowded { min-width: 0 !important; }
       table { font-size: 9pt; }
       th, td { padding: 4px; overflow-wrap: anywhere; }
