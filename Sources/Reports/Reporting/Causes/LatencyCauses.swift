@@ -155,7 +155,9 @@ struct LatencyCauses {
     if phase == .fault, outcome.settings[.faultRTT] != nil {
       return RootCause("the delay that the fault adds to a link", .faultRTT)
     }
-    let cause = queue(explaining: time) ?? Self.unexplained
+    var cause = queue(explaining: time) ?? Self.unexplained
+    // A message that is sent again also waits for a slow disk meanwhile, so the two overlap.
+    if cause.setting == .faultLoss, outcome.settings[.faultDiskDelay] != nil { cause.setting = nil }
     return cause.setting == Self.slowDisk.setting ? Self.slowDisk : cause
   }
 

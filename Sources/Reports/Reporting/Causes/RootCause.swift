@@ -95,7 +95,7 @@ extension Outcome {
   /// The position in the scenario's list of the only partition among several faults; otherwise nil.
   fileprivate var indexOfOnlyPartition: Int? {
     guard faults.count > 1, faults.count(where: { $0.kind == .partition }) == 1,
-      (try? JSONParser.parseStrictly(Array(document.utf8)))?["faults"]?.elements?.count
+      parsedDocument?["faults"]?.elements?.count
         == faults.count
     else { return nil }
     return faults.firstIndex { $0.kind == .partition }

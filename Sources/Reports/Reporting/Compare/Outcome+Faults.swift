@@ -18,10 +18,13 @@ extension [Outcome] {
 }
 
 extension Outcome {
+  /// The scenario as it was given; nil if the result lacks it.
+  var parsedDocument: JSONNode? { try? JSONParser.parseStrictly(Array(document.utf8)) }
+
   /// The faults and the steps that destroy members as the scenario has them, without their order
   /// and that of their keys; nil if the result lacks its scenario.
   fileprivate var writtenFaults: [String]? {
-    guard let root = try? JSONParser.parseStrictly(Array(document.utf8)) else { return nil }
+    guard let root = parsedDocument else { return nil }
     let mishaps = (root["steps"]?.elements ?? []).filter {
       ["destroy", "loseForever"].contains($0["do"]?.string)
     }

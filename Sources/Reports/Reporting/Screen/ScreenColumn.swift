@@ -34,6 +34,7 @@ struct ScreenColumn {
       var own = outcome
       for run in own.runs.indices {
         own.runs[run].records.removeAll { $0.labels[label].map(values.contains) == false }
+        own.runs[run].series.removeAll { $0.labels[label].map(values.contains) == false }
         own.runs[run].phased.removeAll { $0.labels[label].map(values.contains) == false }
       }
       var card = label == .region ? Scorecard(outcome, region: values[0]) : Scorecard(own)

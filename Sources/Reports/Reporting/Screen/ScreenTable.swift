@@ -1,3 +1,4 @@
+import FedsimJSON
 import FedsimResults
 import FedsimScorecards
 import FedsimStatistics
@@ -37,7 +38,7 @@ struct ScreenTable {
     let unended = harms.filter { row in table.cards.contains { $0.isUnended(row) } }
     let always: [ScoreRow] =
       Array(harms.prefix(1)) + [.dataLoss, .lagMedian]
-      + (designs[0].outcome.steps.isEmpty ? [] : [.rollout, .rolloutInFault])
+      + (hasOwnSteps ? [.rollout, .rolloutInFault] : [])
     let essential = (always + unended + featured).distinct
     let asked: [ScoreRow] =
       table.latencies + [.rollout, .rolloutInFault, .drift, .staleReads, .dataLossWindow, .cost]
@@ -60,6 +61,11 @@ struct ScreenTable {
     rows += lesser.flatMap(rows(of:))
   }
 
+  /// Whether a scenario has other steps than the built-in rollout.
+  private var hasOwnSteps: Bool {
+    designs.contains { $0.outcome.parsedDocument?["steps"] != nil }
+  }
+
   /// Returns a row of the parts of a scenario, or else one for each design's worst region.
   private func rows(of row: ScoreRow) -> [Row] {
     let figures = table.cards.map { $0[row] }
@@ -67,7 +73,9 @@ struct ScreenTable {
     let parts = columns.map { $0.card[row] }
     if designs.count == 1, columns.first?.divides(worst.metric) == true,
       let part = parts.reduce(nil, ScoreFigure.worse), row != .regionsDown,
-      !row.isClearlyWorse(worst.bound, than: part.bound)
+      (worst.value, worst.bound) == (part.value, part.bound)
+        || row.isNormal && !table.cards[0].showsHarm(row)
+          && !row.isClearlyWorse(worst.bound, than: part.bound)
     {
       let isMixed = parts.contains { $0?.region != nil && $0?.isEverywhere == false }
       return [self.row(row, parts, place: isMixed ? "the worst region" : nil)]
@@ -156,11 +164,9 @@ struct ScreenTable {
         return count > 0 ? Overload.rateText(partsPerMillion(count, of: time / 1_000_000)) : nil
       }
     }
-    let rollouts = values(.load, of: .rolloutPods).filter { name in
-      designs.contains { $0.outcome.steps.contains { $0.text == name } }
-    }
+    let rollouts = values(.load, of: .rolloutPods)
     // A single rollout has a row of the scorecard.
-    var steps = rollouts.prefix(rollouts.count > 1 ? 4 : 0).map {
+    var steps = rollouts.prefix(hasOwnSteps && rollouts.count > 1 ? 4 : 0).map {
       worst("step \($0)", .rolloutTime, Labels(.load, $0))
     }
     steps += values(.kind, of: .stepTime).filter { !$0.hasSuffix("Deployment") }.prefix(4).map {

@@ -177,7 +177,9 @@ extension Plan {
     let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
     var all: [String: String] = [:]
     for load in loads where load.apiServerZone == nil {
-      guard case .closed(let count, _) = load.arrivals, count > 0 else { continue }
+      guard case .closed(let count, _) = load.arrivals,
+        !load.mix.contains(where: { [.watch, .lease].contains($0.operation) })
+      else { continue }
       all[.closedLoopClients, of: load.name] = "\(count)"
     }
     // With one service that users call, its name would only lengthen a sentence.
