@@ -144,6 +144,7 @@ extension FigureReader {
       ?? (outcome.hasData(.unserved) ? nil : longest(.outage))
     let isShared = byOperation.allSatisfy {
       $0?.value ?? 0 > (card[.apiDowntime]?.value ?? 0) / 10 * 9
+        && ($0?.isEverywhere == true || card[.apiDowntime]?.isEverywhere == false)
     }
     card[.apiDowntime]?.affectsAllRequests = isShared
     markSimultaneous(&card[.apiDowntime])

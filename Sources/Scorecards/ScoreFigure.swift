@@ -16,7 +16,7 @@ package struct ScoreFigure: Equatable, Sendable {
   /// Whether the best region is within a twentieth of the worst.
   package var isEverywhere: Bool = false
   /// Whether a downtime of reads or of writes is nearly the same for all requests.
-  var affectsAllRequests: Bool = false
+  package internal(set) var affectsAllRequests: Bool = false
   /// Whether the downtimes of the regions, which are about as long, are at the same time; nil if
   /// that is not known.
   var isSimultaneous: Bool?

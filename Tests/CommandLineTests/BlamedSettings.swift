@@ -117,9 +117,8 @@ struct BlamedSettings {
           "faults.\($0).target=\(home)"
         }
     case .replicas:
-      // Far more pods than are needed would take the room of the other services.
-      let needed = causes.outcome.runs[0].number(.neededReplicas, Labels(.service, cause.service))
-      return ["\(key)=\(max(6, (needed ?? 0) * 5 / 4))"]
+      // On small nodes, 60 pods would take the room of the other services.
+      return ["\(key)=\(design.text.contains("maxPods") ? 33 : 60)"]
     case .faultLength: return ["\(key)=1s"]
     case .leader: return ["\(key)=\(region)"]
     case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]

@@ -17,14 +17,18 @@ struct StoryChart {
   private let isLag: Bool
   /// The curves of each thing that is measured, with its title.
   private var groups: [(title: String, curves: [Curve])] = []
-  /// The stages of the recovery of a single scenario; nil if they were not measured.
-  let recovery: Breakdown?
 
   /// Fails if nothing failed and replication does not lag, or if all designs fare alike.
   init?(_ outcomes: [Outcome], _ causes: [MeasuredCauses]) {
     guard !outcomes.contains(where: \.runs.isEmpty) else { return nil }
     let harms = causes.flatMap(\.card.harms)
     let loads = outcomes[0].labelValues(.load, of: .callsOffered)
+    // The scorecard leaves out the API of a lost cluster, which would dwarf a few failed requests.
+    let hasLostCluster = causes.contains { !$0.card.lostClusters.isEmpty }
+    let isOfWrites = causes.contains {
+      $0.card.showsHarm(.apiDowntime) && $0.card[.apiDowntime]?.filter[.operation] == "write"
+        && $0.card[.apiDowntime]?.affectsAllRequests == false
+    }
     let hasServices = outcomes[0].labelValues(.service, of: .readyCapacity).count > 1
     let isPooled = loads.contains { outcomes[0].settings[.calledService, of: $0] != nil }
     let kinds: [(title: String, rows: [ScoreRow], series: (SeedResult) -> [SeriesRecord])] = [
@@ -33,7 +37,8 @@ struct StoryChart {
         { Self.successes(in: $0, ofCalls: true) }
       ),
       (
-        "Successful API requests", [.apiDowntime, .requestsFailed],
+        "Successful \(isOfWrites ? "writes" : "API requests")",
+        [.apiDowntime] + (hasLostCluster ? [] : [.requestsFailed]),
         { Self.successes(in: $0, ofCalls: false) }
       ),
       (
@@ -43,11 +48,7 @@ struct StoryChart {
       ("Replication lag (log scale)", [.lagMedian, .lagLongest], Self.lags),
     ]
     let outages = kinds.dropLast().filter { $0.rows.contains(where: harms.contains) }
-    let recovery =
-      causes.count > 1
-      ? nil
-      : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.hasSeveralParts }
-    (self.outcomes, self.recovery, isLag) = (outcomes, recovery, outages.isEmpty)
+    (self.outcomes, isLag) = (outcomes, outages.isEmpty)
     runs = causes.map { causes in
       causes.outcome.runs[causes.card.harms.first.flatMap { causes.card[$0]?.worstRun } ?? 0]
     }
@@ -162,8 +163,9 @@ struct StoryChart {
 
   /// Returns the chart for a terminal, with a strip for each curve. The lowest bar means zero,
   /// and the highest leaves a gap to the next strip.
-  func lines(in frame: ReportFrame) -> [Line] {
-    guard frame.draws else { return [] }
+  func lines(ofFirst count: Int, in frame: ReportFrame) -> [Line] {
+    let groups = groups.prefix(count)
+    guard frame.draws, count > 0 else { return [] }
     func labels(_ curve: Curve) -> (left: String, right: String) {
       let peak = isLag ? "up to \(Quantity.duration.plainText(curve.series.highest))" : nil
       return curve.owner.isEmpty ? (curve.region, peak ?? "") : (curve.owner, peak ?? curve.region)

@@ -38,7 +38,14 @@ struct ExpectationTable {
     let items = outcomes.count > 1 ? [] : judgements.flatMap(\.items)
     return items.filter { $0.verdict != .notJudged }.reduce(into: []) { rows, item in
       let label = outcomes[0].withoutProvider(item.rule.subjectText(inWords: true))
-      let texts = item.figureTexts(frame.options.timeUnit, isRounded: !item.isUnmet)
+      var texts = item.figureTexts(frame.options.timeUnit, isRounded: !item.isUnmet)
+      if case .metric(let metric, let statistic) = item.rule.subject,
+        [.value, .max].contains(statistic),
+        item.rule.window == nil, item.rule.against == nil,
+        outcomes[0].isOngoing(metric, item.rule.filter)
+      {
+        texts.actual += ", ongoing"
+      }
       let row = [label, texts.actual, texts.limit, item.verdictText.short].map {
         Span($0, item.style)
       }

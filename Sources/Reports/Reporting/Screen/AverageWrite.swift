@@ -45,12 +45,13 @@ struct AverageWrite {
     ]
     let crossed = goals.indices.filter { stops[$0] != stops[$0 + 1] }
     let distance = crossed.reduce(0) { $0 &+ latency.trip(stops[$1], stops[$1 + 1]) }
-    guard distance > max(median, split.meanTotal &+ apiTrip) / 2 else { return nil }
+    let mean = split.meanTotal &+ apiTrip
+    guard distance > max(median, mean) / 2, distance / 3 < mean / 2 else { return nil }
     trips = "the round trip\(crossed.count > 1 ? "s" : "") \(crossed.map { goals[$0] }.listed)"
     isStretched = member != leader || leader != voter
     let names = outcome.regions.map(outcome.withoutProvider)
     subject =
-      "the average write from \(names[client])"
+      "the average \(figure.metric == .apiWrite ? "etcd " : "")write from \(names[client])"
       + (latency.outcome.runs.count < outcome.runs.count ? " with this leader" : "")
     diagram.lanes = stops.distinct.map {
       .init(id: $0, name: names[$0], role: $0 == leader ? "etcd leader" : "", rank: 0)

@@ -36,36 +36,35 @@ struct FirstScreen {
   /// The screen with as many extras as fit, in the order of their importance.
   var blocks: [ReportBlock] {
     let (expectations, write, latency) = (checks.rows, write, latency)
-    let (strips, chart) = (latency?.lines(in: frame) ?? [], story?.lines(in: frame) ?? [])
+    let strips = latency?.lines(in: frame) ?? []
+    let charts = (0...2).map { story?.lines(ofFirst: $0, in: frame) ?? [] }
     let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
     let notes = warnings + summary.assumptions
     let faults = summary.headline.faults.map { $0.capitalizedFirst + "." }
     let question = report.shown.common(\.question) ?? ""
     func blocks(_ extras: [Extra]) -> [ReportBlock] {
       func count(_ extra: Extra) -> Int { extras.count { $0 == extra } }
-      let (hasChart, hasStrips) = (
-        count(.story) * chart.count > 0, count(.latency) * strips.count > 0
-      )
+      let (chart, hasStrips) = (charts[count(.story)], count(.latency) * strips.count > 0)
       // The strips of a single scenario give its medians.
       let isRepeated = hasStrips && !report.isComparison && latency?.row.isNormal == true
       let tables = table.blocks(
         count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
         expectations: Array(expectations.prefix(count(.expectation))))
-      let events = (hasChart ? [] : faults) + (count(.stages) > 0 ? [stages] : [])
+      let events = (chart.isEmpty ? faults : []) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
       var all: [ReportBlock] = [
         .paragraph(question), .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
       ]
       all += [.group(count(.write) > 0 ? write : [])]
-      all += [.group([.lines(hasChart ? chart : [])] + ReportBlock.paragraphs(events))]
+      all += [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
       return all + [.group(verdict.blocks + [.lines(lastLines)])]
     }
     let first: [Extra] =
-      expectations.map { _ in .expectation }
+      expectations.map { _ in .expectation } + [.story, .write]
       + warnings.dropFirst(essential).prefix(1).map { _ in .note }
     let rows = [Extra](repeating: .row, count: min(3, table.notableCount))
-    let main: [Extra] = first + [.story, .write] + rows + [.stages, .latency]
+    let main: [Extra] = first + rows + [.story, .stages, .latency]
     let lesser: [Extra] = [.row, .row, .row, .note, .row, .row, .note, .note]
     return blocks(
       (main + lesser).enumerated().reduce(into: []) { chosen, next in
@@ -108,7 +107,14 @@ struct FirstScreen {
     return []
   }
 
-  private var stages: String { story?.recovery?.summary ?? "" }
+  /// The stages of a single scenario's recovery, or of an outage without a dominant cause.
+  private var stages: String {
+    let all = report.isComparison ? [] : summary.causes[0].allBreakdowns.filter(\.hasSeveralParts)
+    return all.first {
+      $0.recoveryRun != nil
+        || $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
+    }?.summary ?? ""
+  }
 
   /// The parts of a single scenario's slow call; empty if the verdict gives its only part.
   private var call: String {

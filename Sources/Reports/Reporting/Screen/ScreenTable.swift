@@ -39,7 +39,8 @@ struct ScreenTable {
     let always: [ScoreRow] =
       Array(harms.prefix(1)) + [.dataLoss, .lagMedian]
       + (hasOwnSteps ? [.rollout, .rolloutInFault] : [])
-    let essential = (always + unended + featured).distinct
+    let essential = (always + unended + featured + table.differences.filter { $0 == .cost })
+      .distinct
     let asked: [ScoreRow] =
       table.latencies + [.rollout, .rolloutInFault, .drift, .staleReads, .dataLossWindow, .cost]
     let partial = asked.filter { row in table.cards.contains { $0[row] == nil } }
@@ -139,8 +140,7 @@ struct ScreenTable {
         if metric == .rolloutTime, outcome.total(.rolloutsUnfinished, filter: filter) > 0 {
           return "unfinished"
         }
-        let outage = metric == .convergence ? .syncLag : metric
-        let isOpen = outcome.hasData(.unrecovered, filter: Labels(.kind, outage.rawValue))
+        let isOpen = outcome.isOngoing(metric)
         return outcome.value(metric, .max, filter: filter).present.max().map {
           Quantity(metric.entry.unit).plainText($0) + (isOpen ? ", ongoing" : "")
         }

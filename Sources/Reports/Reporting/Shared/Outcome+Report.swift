@@ -67,6 +67,13 @@ extension Outcome {
     return text.split(separator: prefix, omittingEmptySubsequences: false).joined()
   }
 
+  /// Returns whether the time that `metric` measures had not ended with some run.
+  func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
+    hasData(
+      .unrecovered, filter: filter.with(kind: (metric == .convergence ? .syncLag : metric).rawValue)
+    )
+  }
+
   /// Returns the sum of a scalar metric over all runs.
   func total(_ metric: Metric, filter: Labels = .none, phase: RunPhase? = nil) -> Int64 {
     value(metric, .value, filter: filter, phase: phase).present.reduce(0, +)
