@@ -117,8 +117,13 @@ struct BlamedSettings {
           "faults.\($0).target=\(home)"
         }
     case .replicas:
-      // On small nodes, 60 pods would take the room of the other services.
-      return ["\(key)=\(design.text.contains("maxPods") ? 33 : 60)"]
+      // More pods than fit on the nodes would take the room of the other services.
+      let (settings, nodes) = (causes.outcome.settings, causes.outcome.machines?.workers ?? 0)
+      let others = ["web", "cart", "db"].filter { $0 != cause.service }.compactMap {
+        settings[.replicas, of: $0].flatMap { Int($0) }
+      }
+      let room = design.text.contains("maxPods: 5") ? Int(nodes) * 5 - others.reduce(0, +) : .max
+      return ["\(key)=\(min(40, room))"]
     case .faultLength: return ["\(key)=1s"]
     case .leader: return ["\(key)=\(region)"]
     case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]
