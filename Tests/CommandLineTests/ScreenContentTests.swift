@@ -69,7 +69,7 @@ final class ScreenContentTests: XCTestCase {
   func testARunPrintsItsQuestionAndWhatItsOwnLoadsAndStepsMeasure() throws {
     let text = """
       question: Do updates conflict?
-      load: [{ from: [a, b], operation: update, clients: 2, think: 200ms, objects: any,
+      load: [{ from: [a, b], operation: update, clients: 4, think: 100ms, objects: any,
                keys: { count: 1, exist: true } }]
       steps: [{ at: 14s, do: defragment }]
       expect: [{ metric: raft.elections, atMost: 3 }]

@@ -84,14 +84,15 @@ extension ReportTable {
       + rows.enumerated().flatMap { ($0 == totalRow ? [rule] : []) + lines($1) }
   }
 
-  /// Breaks `text` after spaces, hyphens, dots and colons, and keeps its indentation.
+  /// Breaks `text` after spaces, or if need be after punctuation, and keeps its indentation.
   private static func wrapped(_ text: String, to width: Int) -> [String] {
     guard text.columns > width else { return [text] }
     let indent = String(text.prefix { $0 == " " })
     var (lines, word) = ([indent], "")
+    let wordsFit = text.split(separator: " ").map(String.init).width + indent.count <= width
     for character in text.dropFirst(indent.count) + " " {
       word.append(character)
-      guard " -.:".contains(character) else { continue }
+      guard (wordsFit ? " " : " -.:").contains(character) else { continue }
       let last = lines[lines.count - 1]
       if last != indent, lines.count < maxLinesPerCell,
         (last + word).trimmingTrailingSpaces.columns > width

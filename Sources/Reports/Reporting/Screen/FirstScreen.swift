@@ -5,7 +5,7 @@ import FedsimScorecards
 /// terminal the verdict comes last, so that it is visible when the command ends.
 struct FirstScreen {
   /// A part that is shown if there is room for it.
-  private enum Extra { case story, write, latency, stages, row, expectation, note }
+  private enum Extra { case story, write, latency, stages, row, expectation, note, finding }
 
   static let maxLines: Int = 40
   /// The height beyond which a screen gets no lesser rows and notes.
@@ -58,11 +58,13 @@ struct FirstScreen {
       all += [.group(count(.write) > 0 ? write : [])]
       all += [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
+      var verdict = verdict
+      verdict.findings = Array(verdict.findings.prefix(1 + count(.finding)))
       return all + [.group(verdict.blocks + [.lines(lastLines)])]
     }
-    let first: [Extra] =
-      expectations.map { _ in .expectation } + [.story, .write]
-      + warnings.dropFirst(essential).prefix(1).map { _ in .note }
+    var first: [Extra] = verdict.findings.dropFirst().map { _ in .finding }
+    first += expectations.prefix(Self.maxLines).map { _ in .expectation }
+    first += [.story, .write] + (warnings.count > essential ? [.note] : [])
     let rows = [Extra](repeating: .row, count: min(3, table.notableCount))
     let main: [Extra] = first + rows + [.story, .stages, .latency]
     let lesser: [Extra] = [.row, .row, .row, .note, .row, .row, .note, .note]
