@@ -38,13 +38,13 @@ struct Breakdown {
   private var rival: Int?
   /// Whether that part still blocked the recovery when the run ended.
   private(set) var isStillBlocked: Bool = false
-  /// The index of the run in which the parts follow each other during an outage; nil if they
-  /// are not stages of a recovery.
-  var recoveryRun: Int?
+  /// Whether the parts are the consecutive stages of a recovery.
+  let isRecovery: Bool
 
   /// Fails if no part has a positive amount.
   init?(
-    _ row: ScoreRow, _ subject: String, unit: ScoreRow.Unit = .nanoseconds, run: Int? = nil,
+    _ row: ScoreRow, _ subject: String, unit: ScoreRow.Unit = .nanoseconds,
+    isRecovery: Bool = false,
     _ parts: [Part]
   ) {
     // Parts with the same cause are one part.
@@ -59,8 +59,8 @@ struct Breakdown {
     guard let main = parts.indices.max(by: { parts[$0].amount < parts[$1].amount }) else {
       return nil
     }
-    (self.row, self.subject, self.unit, self.parts, self.main, recoveryRun) = (
-      row, subject, unit, parts, main, run
+    (self.row, self.subject, self.unit, self.parts, self.main, self.isRecovery) = (
+      row, subject, unit, parts, main, isRecovery
     )
   }
 
@@ -73,7 +73,7 @@ struct Breakdown {
       defer { rest -= min(rest, part.amount) }
       return Part(part.title, part.cause, min(rest, part.amount))
     }
-    return Breakdown(row, subject, run: recoveryRun, early)
+    return Breakdown(row, subject, isRecovery: isRecovery, early)
   }
 
   /// Makes the wait that ends an outage the main part. If the outage has not ended, that is among

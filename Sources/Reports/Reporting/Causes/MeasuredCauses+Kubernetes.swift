@@ -180,7 +180,7 @@ extension MeasuredCauses {
     var found = Breakdown(
       .podsMissingFor,
       "lost pods are missing for\(figure.atLeast)",
-      run: figure.worstRun, all.joined().map(\.part))
+      isRecovery: true, all.joined().map(\.part))
     let last = figure.isUnrecovered ? run.remainingBlockers(of: metric, labels).first : nil
     found?.blame(remaining: [all.joined().first { $0.kind == last?[.kind] }?.part.cause])
     return found
@@ -203,7 +203,7 @@ extension MeasuredCauses {
     ]
     return Breakdown(
       .podsMissingFor, "the hub's move of the pods to other clusters takes",
-      run: figure.worstRun,
+      isRecovery: true,
       Self.differences(stages, until: end))
   }
 

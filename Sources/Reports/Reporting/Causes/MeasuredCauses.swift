@@ -141,7 +141,7 @@ struct MeasuredCauses {
     }
     var found = Breakdown(
       .apiDowntime, "the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
-      run: figure.worstRun, parts)
+      isRecovery: true, parts)
     let last = outcome.runs[figure.worstRun].remainingBlockers(of: .downtimeStage, figure.filter)
       .first { $0[.cluster] == cluster && $0[.operation] == figure.filter[.operation] }
     let stage = last?[.kind].flatMap(DowntimeStage.init)

@@ -76,6 +76,7 @@ struct Conclusion {
       let room = maxWords - words - rest.reduce(0) { $0 + ($1.isUnended ? $1.lengths[1] : 0) }
       let wanted = rest.filter { $0.need == .wanted && !$0.isUnended }.map(\.lengths)
       let isRequired = kept.isEmpty || next.isUnended || mayExceed && next.need == .wanted
+      // The most words for each of the sentence's forms, which leave room for those that follow.
       let limits = [
         isRequired && mayExceed ? .max : room - wanted.reduce(0) { $0 + $1[1] },
         isRequired ? room : room - wanted.reduce(0) { $0 + $1[2] },

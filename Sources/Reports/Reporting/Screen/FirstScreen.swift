@@ -45,8 +45,10 @@ struct FirstScreen {
     func blocks(_ extras: [Extra]) -> [ReportBlock] {
       func count(_ extra: Extra) -> Int { extras.count { $0 == extra } }
       let (chart, hasStrips) = (charts[count(.story)], count(.latency) * strips.count > 0)
-      // The strips of a single scenario give its medians.
-      let isRepeated = hasStrips && !report.isComparison && latency?.row.isNormal == true
+      // The strips of a single scenario give its medians, but a harm always keeps its row.
+      let isRepeated =
+        hasStrips && !report.isComparison
+        && latency.map { $0.row.isNormal && !summary.table.cards[0].showsHarm($0.row) } == true
       let tables = table.blocks(
         count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
         expectations: Array(expectations.prefix(count(.expectation))))
@@ -113,7 +115,7 @@ struct FirstScreen {
   private var stages: String {
     let all = report.isComparison ? [] : summary.causes[0].allBreakdowns.filter(\.hasSeveralParts)
     return all.first {
-      $0.recoveryRun != nil
+      $0.isRecovery
         || $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
     }?.summary ?? ""
   }

@@ -40,15 +40,11 @@ struct LineChart {
   var bands: [ReplayView.Interval] = []
   /// The rows of labeled intervals between the plot and its x axis.
   var lanes: [ReplayView.Lane] = []
-  /// The text under the chart that explains them; empty for none.
 
   var markup: Markup {
     let hasEnds = curves.contains { !$0.endLabel.isEmpty }
     let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
-    let plot =
-      [drawing] + lanes.map(\.markup) + [
-        SVGLayout.xAxis(xTicks), title,
-      ]
+    let plot = [drawing] + lanes.map(\.markup) + [SVGLayout.xAxis(xTicks), title]
     return Markup(
       "figure", [caption, Markup("div", class: hasEnds ? "inset ends" : "inset", plot)])
   }

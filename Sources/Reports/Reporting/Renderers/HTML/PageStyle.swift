@@ -192,7 +192,7 @@ enum PageStyle {
     .lane .reign { fill: var(--line); stroke: var(--back); }
     .lane .gap { fill: none; stroke: var(--bad); stroke-dasharray: 3 3; }
     .lane .on-fault, .lane .on-step { fill: var(--back); }
-    .lane .on-reign, .lane .on-stage, .lane .beside { fill: var(--ink); }
+    .lane .on-reign, .lane .beside { fill: var(--ink); }
     @container (max-width: 780px) { .wide { display: none; } }
 
     @media (max-width: 760px) {
