@@ -268,9 +268,9 @@ let package = Package(
     library(
       "Tracing", on: "Programs", .unoptimized,
       needs: [
-        "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "Federation", "ControlPlane",
-        "Results",
-        "Plans", "ScenarioFormat", "SimEngine", "Experiments", "Reporting",
+        "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "KeyValue", "Federation",
+        "ControlPlane", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
+        "Reporting",
       ]),
     // The everyday commands: argument parsing and output.
     library(

@@ -1,6 +1,6 @@
 /// The periods that a metric of downtime has counted for some clients.
 package struct Downtime: Sendable {
-  /// `Metric.unserved` or `Metric.apiDowntime`, with the labels of its record.
+  /// The metric, such as `Metric.apiDowntime`, with the labels of its record.
   package var metric: Metric
   package var labels: Labels
   /// The periods in ascending order.

@@ -39,7 +39,7 @@ final class DocumentedCommandTests: XCTestCase {
   }
 
   /// Runs the `sh` blocks of `page`. A `text` block quotes the output of the first `fedsim` command
-  /// in the block before it, and a `json` block that starts with a file name creates that file.
+  /// in the block before it, and a block that starts with a file name creates that file.
   /// So does a block that shows the output of a command which ends in `tee`.
   private func run(page: String) throws {
     var examples: [Example] = []
@@ -53,7 +53,9 @@ final class DocumentedCommandTests: XCTestCase {
         examples += commands.map { Example(command: $0) }
       } else if lines[0] == "text", let index = quoted {
         (examples[index].output, quoted) = (body, nil)
-      } else if let name = lines.dropFirst().first?.wholeMatch(of: /\/\/ (\S+\.json)/)?.output.1 {
+      } else if let name = lines.dropFirst().first?.wholeMatch(
+        of: /(?:\/\/|#) (\S+\.(?:json|yaml))/)?.output.1
+      {
         examples.append(Example(command: "cat > \(name) <<'END'\n\(body)\nEND"))
       } else if let name = lines.dropFirst().first?.firstMatch(of: /\| tee (\S+)$/)?.output.1 {
         let rows = lines.dropFirst(2).joined(separator: "\n")

@@ -18,7 +18,21 @@ struct PrintedTrace: Decodable {
     var voters: Int
   }
 
-  var answer: [String]
+  struct Arrival: Decodable {
+    var cluster: String
+    var lag: Int64?
+  }
+  struct Harm: Decodable {
+    var row: String
+    var value: Int64
+    var recovered: Bool
+  }
+
+  var answer, notes: [String]
+  var subject: String
+  var arrivals: [Arrival]?
+  var committed: Int64?
+  var downtimes: [Harm]?
   var cluster: String
   var lanes: [Lane]
   var steps: [Step]

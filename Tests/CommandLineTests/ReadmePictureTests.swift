@@ -1,72 +1,80 @@
-import FedsimScorecards
 import FedsimTestSupport
 import Foundation
 import XCTest
 
-@testable import FedsimReporting
-
-/// Draws the README's picture from the results of its first command. `.ci/update` writes it.
+/// Turns the output of the README's first command into its picture. `.ci/update` writes it.
 final class ReadmePictureTests: XCTestCase {
-  private struct Comparison: Decodable {
-    struct Figure: Decodable {
-      var id: String
-      var value: Int64?
-    }
-    var scorecards: [[Figure]]
-  }
-
   private static let path: String = "Sources/Documentation/answer.svg"
-  private static let designs: [(name: String, color: String)] = [
-    ("One stretched cluster", "#d9730d"), ("Three clusters under Flux", "#1f7fd6"),
+  /// The size of a character and the margin, in pixels.
+  private static let (width, height, margin): (Int, Int, Int) = (8, 16, 16)
+  /// The attributes of each of the terminal's styles, by its SGR parameters.
+  private static let styles: [Substring: String] = [
+    "": "", "1": #" font-weight="bold""#, "2": #" opacity=".7""#, "38;5;75": ##" color="#5fafff""##,
+    "38;5;214": ##" color="#ffaf00""##, "38;5;203": ##" color="#ff5f5f""##,
   ]
-  private static let panels: [(row: ScoreRow, title: String)] = [
-    (.writeMedian, "kubectl write, median in the worst region"),
-    (.apiDowntime, "API downtime in Tokyo while it is cut off"),
-    (.healthyNotReady, "Healthy nodes marked NotReady then"),
-    (.cost, "Cost per month"),
+  /// The lines of each box-drawing character within its cell.
+  private static let strokes: [Character: String] = [
+    "─": "m0 8h8", "━": "m0 7.5h8m0 1h-8", "│": "m4 0v16", "└": "m4 0v8h4", "┴": "m0 8h8m-4 0v-8",
+    "├": "m4 0v16m0-8h4", "┤": "m4 0v16m0-8h-4", "┼": "m0 8h8m-4-8v16",
   ]
 
-  func testThePictureShowsTheResultsOfTheFirstCommand() throws {
-    let readme = try Repository.text(of: "README.md").replacing("\\\n", with: "")
-    let command = try XCTUnwrap(readme.firstMatch(of: /fedsim compare .*? --seeds \S+/)).output
-    let result = try Programs.release().run("\(command) --format json 2> /dev/null")
+  func testThePictureIsTheOutputOfTheFirstCommand() throws {
+    let readme = try Repository.text(of: "README.md")
+    let command = try XCTUnwrap(readme.firstMatch(of: /release (fedsim compare .*)/)).1
+    XCTAssertFalse(command.contains(" -"))
+    let result = try Programs.release().run(
+      "TERM=xterm-256color \(command) --color always --charset block --theme dark 2> /dev/null")
     XCTAssertEqual(result.status, 0, result.output)
-    let cards = try JSONDecoder().decode(Comparison.self, from: Data(result.output.utf8)).scorecards
-    let picture = try draw(cards)
+    let picture = try draw("$ \(command)\n" + result.output)
     if Pinned.isUpdating { try Pinned.write(picture, to: Self.path) }
     XCTAssertEqual(try Repository.text(of: Self.path), picture, "Run .ci/update.")
   }
 
-  /// The picture has its own background, so that it is legible on any page.
-  private func draw(_ cards: [[Comparison.Figure]]) throws -> String {
+  /// The picture has a terminal's dark background, so that it is legible on any page.
+  private func draw(_ output: String) throws -> String {
+    let rows = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+    let (width, height) = (
+      80 * Self.width + 2 * Self.margin, rows.count * Self.height + 2 * Self.margin
+    )
     var lines = [
-      #"<svg xmlns="http://www.w3.org/2000/svg" width="720" height="216" viewBox="0 0 720 216" "#
-        + #"font-family="system-ui, sans-serif" font-size="14">"#,
-      "<style>.card{fill:#fff;stroke:#d0d7de}text{fill:#1f2328}@media(prefers-color-scheme:dark)"
-        + "{.card{fill:#161b22;stroke:#3d444d}text{fill:#e6edf3}}</style>",
-      #"<rect class="card" x="0.5" y="0.5" width="719" height="215" rx="6"/>"#,
+      #"<svg xmlns="http://www.w3.org/2000/svg" width="\#(width)" height="\#(height)" "#
+        + ##"viewBox="0 0 \##(width) \##(height)" color="#e6edf3" font-size="13.3" "##
+        + #"font-family="Menlo, 'DejaVu Sans Mono', Consolas, monospace">"#,
+      "<style>text,.bar{fill:currentColor}.line{fill:none;stroke:currentColor}</style>",
+      ##"<rect width="100%" height="100%" rx="8" fill="#161b22" stroke="#3d444d"/>"##,
     ]
-    func bar(_ x: Int, _ y: Int, width: Int, color: String, label: String) {
-      lines.append(#"<rect x="\#(x)" y="\#(y)" width="\#(width)" height="16" fill="\#(color)"/>"#)
-      lines.append(#"<text x="\#(x + width + 6)" y="\#(y + 13)">\#(label)</text>"#)
-    }
-    for (index, design) in Self.designs.enumerated() {
-      bar(20 + index * 220, 14, width: 16, color: design.color, label: design.name)
-    }
-    lines.append(#"<text x="700" y="27" text-anchor="end">Lower is better.</text>"#)
-    for (index, panel) in Self.panels.enumerated() {
-      let x = 20 + index % 2 * 360
-      let y = 62 + index / 2 * 80
-      lines.append(#"<text x="\#(x)" y="\#(y)" font-weight="600">\#(panel.title)</text>"#)
-      let values = try cards.map { card in
-        try XCTUnwrap(card.first { $0.id == panel.row.rawValue }?.value, panel.title)
-      }
-      for (row, value) in values.enumerated() {
-        bar(
-          x, y + 10 + row * 22, width: max(2, Int(value * 250 / max(1, values.max() ?? 1))),
-          color: Self.designs[row].color, label: panel.row.text(of: value))
+    for (index, row) in rows.enumerated() {
+      var column = 0
+      for span in row.matches(of: /\x1B\[([\d;]+)m(.*?)\x1B\[0m|([^\x1B]+)/) {
+        let text = span.2 ?? span.3 ?? ""
+        let style = try XCTUnwrap(Self.styles[span.1 ?? ""], "\(span.1 ?? "")")
+        let shapes = shapes(of: text, column: column, row: index)
+        if !shapes.isEmpty { lines.append("<g\(style)>\(shapes)</g>") }
+        column += text.count
       }
     }
     return (lines + ["</svg>\n"]).joined(separator: "\n")
+  }
+
+  /// Returns `text` on the terminal's grid. Bars and lines are paths, because fonts differ in them.
+  private func shapes(of text: Substring, column: Int, row: Int) -> String {
+    let y = Self.margin + row * Self.height
+    var (bars, lines, letters, positions): (String, String, String, [String]) = ("", "", "", [])
+    for (offset, character) in text.enumerated() where character != " " {
+      let x = Self.margin + (column + offset) * Self.width
+      if let level = Array("▁▂▃▄▅▆▇█").firstIndex(of: character) {
+        bars += "M\(x) \(y + Self.height)h8v-\(2 * level + 2)h-8z"
+      } else if let stroke = Self.strokes[character] {
+        lines += "M\(x) \(y)\(stroke)"
+      } else {
+        letters += ["&": "&amp;", "<": "&lt;"][character] ?? String(character)
+        positions.append("\(x)")
+      }
+    }
+    let words = #"<text x="\#(positions.joined(separator: " "))" y="\#(y + 12)">\#(letters)</text>"#
+    return [("bar", bars), ("line", lines)].filter { !$1.isEmpty }.map {
+      #"<path class="\#($0)" d="\#($1)"/>"#
+    }.joined()
+      + (letters.isEmpty ? "" : words)
   }
 }

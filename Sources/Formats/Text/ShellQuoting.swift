@@ -33,9 +33,12 @@ package func shellQuoted(_ text: String, as position: ShellPosition = .word) -> 
 
 /// Returns `command` followed by `files`, ready to be copied into a shell.
 package func shellCommand(_ command: String, files: [String]) -> String {
-  // A path that begins with a hyphen would be read as an option.
-  let paths = files.map { $0 != "-" && $0.unicodeScalars.first == "-" ? "./" + $0 : $0 }
-  return ([command] + paths.map { shellQuoted($0) }).joined(separator: " ")
+  ([command] + files.map(shellPath)).joined(separator: " ")
+}
+
+/// Returns `path` as a word of a command line, in which it cannot be taken for an option.
+package func shellPath(_ path: String) -> String {
+  shellQuoted(path != "-" && path.unicodeScalars.first == "-" ? "./" + path : path)
 }
 
 extension Unicode.Scalar {

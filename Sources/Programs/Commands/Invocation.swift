@@ -25,7 +25,8 @@ package struct Invocation: Sendable {
     name: "", summary: "",
     overview:
       "fedsim is a deterministic simulator that compares one Kubernetes or etcd cluster stretched "
-      + "over several regions with a federation of local clusters.",
+      + "over several regions with a federation of local clusters, which synchronize objects and "
+      + "discover services.",
     usage: "<subcommand>",
     examples: [
       "fedsim plan --users us-east-1,eu-west-1 --nodes 12 --seeds 1",

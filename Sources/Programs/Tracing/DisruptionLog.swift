@@ -7,7 +7,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 
-/// The faults and operators' steps that have begun in a run and can affect etcd.
+/// The faults and operators' steps that have begun in a run.
 struct DisruptionLog {
   struct Disruption {
     /// What happens, such as "us-east-1 is lost", and its short name, such as "lose us-east-1".
@@ -17,6 +17,7 @@ struct DisruptionLog {
     let fault: Int
     /// The index of the only cluster that it acts on; nil if it can affect any.
     let group: Int?
+    let canAffectEtcd: Bool
     let start: SimTime
     /// The time at which it ended; nil if it has not.
     var end: SimTime?
@@ -27,7 +28,7 @@ struct DisruptionLog {
 
   private let plan: Plan
   private let outcome: Outcome
-  private var all: [Disruption] = []
+  private(set) var all: [Disruption] = []
 
   init(_ plan: Plan) { (self.plan, outcome) = (plan, plan.outcome(of: [])) }
 
@@ -35,7 +36,7 @@ struct DisruptionLog {
     guard case .timeline(let event) = event else { return }
     let time = SimTime(nanoseconds: event.time)
     switch event.kind {
-    case .faultStarted where plan.faults[event.fault].kind.canAffectEtcd:
+    case .faultStarted:
       add(outcome.faults[event.fault], event.fault, plan.faults[event.fault].kind.group, at: time)
     case .stepStarted:
       guard let index = plan.steps.firstIndex(where: { $0.text == event.text && !$0.isRollout })
@@ -56,12 +57,13 @@ struct DisruptionLog {
     all.append(
       Disruption(
         clause: outcome.withoutProvider(summary.clause), name: summary.text, fault: fault,
-        group: group, start: time))
+        group: group, canAffectEtcd: fault < 0 || plan.faults[fault].kind.canAffectEtcd, start: time
+      ))
   }
 
-  /// Returns those that can affect `cluster`, in the order in which they began.
+  /// Returns those that can affect the etcd of `cluster`, in the order in which they began.
   func affecting(_ cluster: ClusterID) -> [Disruption] {
-    all.filter { $0.group == nil || $0.group == Int(cluster.index) }
+    all.filter { $0.canAffectEtcd && ($0.group == nil || $0.group == Int(cluster.index)) }
   }
 }
 

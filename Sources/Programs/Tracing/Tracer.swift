@@ -7,7 +7,9 @@ import FedsimSimKernel
 import FedsimText
 
 /// What a trace can follow.
-package enum TraceSubject: String, CaseIterable, Sendable { case write, read, election }
+package enum TraceSubject: String, CaseIterable, Sendable {
+  case write, read, election, object, service, outage
+}
 
 /// The instance that a trace is to follow. Whatever is nil is chosen by the tracer.
 package struct TraceQuery: Sendable {
@@ -18,6 +20,8 @@ package struct TraceQuery: Sendable {
   package var region: Int?
   /// The index of the etcd cluster.
   package var group: Int?
+  /// The name of the object or the service.
+  package var object: String?
 
   package init(subject: TraceSubject) { self.subject = subject }
 }
@@ -25,6 +29,8 @@ package struct TraceQuery: Sendable {
 package enum TraceError: Error {
   /// The run has no such instance. `subjects` are those of which it has any.
   case notFound(subjects: [TraceSubject])
+  /// The scenario lacks something, which these words name after "has no".
+  case lacks(String)
   case interrupted
   case failed(ExperimentError)
 }
@@ -32,7 +38,7 @@ package enum TraceError: Error {
 /// Traces one instance of a subject. A first run finds the instance, and a second one with the same
 /// seed records it, so that memory does not grow with the simulated time.
 package struct Tracer {
-  private let plan: Plan
+  let plan: Plan
   private let seed: UInt64
   /// Receives the share of the work that is done, and returns whether to go on.
   private let progress: (Double) -> Bool
@@ -42,6 +48,15 @@ package struct Tracer {
   }
 
   package func trace(_ query: TraceQuery) throws(TraceError) -> TraceReport {
+    switch query.subject {
+    case .write, .read, .election: try traceRaft(query)
+    case .object: try traceObject(query)
+    case .service: try traceService(query)
+    case .outage: try traceOutage(query)
+    }
+  }
+
+  private func traceRaft(_ query: TraceQuery) throws(TraceError) -> TraceReport {
     let (requests, elections) = (RequestSurvey(plan, query), ElectionSurvey(plan, query))
     var disruptions = DisruptionLog(plan)
     let first = try makeRun()
@@ -66,9 +81,9 @@ package struct Tracer {
     throw .notFound(subjects: requests.subjects + (elections.hasElection ? [.election] : []))
   }
 
-  private func makeRun() throws(TraceError) -> TracedRun {
+  func makeRun(tracesSystem: Bool = false) throws(TraceError) -> TracedRun {
     do throws(ExperimentError) {
-      return try TracedRun(plan: plan, seed: seed)
+      return try TracedRun(plan: plan, seed: seed, tracesSystem: tracesSystem)
     } catch {
       throw .failed(error)
     }
@@ -87,7 +102,7 @@ package struct Tracer {
     return StepLog(run, of: cluster, from: time, disruptions)
   }
 
-  private func simulate(
+  func simulate(
     _ run: TracedRun, until limit: SimTime, pass: Int, _ consume: (RunEvent) -> Bool
   ) throws(TraceError) {
     func report() -> Bool {
@@ -101,7 +116,7 @@ package struct Tracer {
 extension Plan {
   /// Returns the name of a region, without the provider if all regions have the same.
   package func shortName(ofRegion index: Int) -> String {
-    String(regions[index].name.trimmingPrefix(regions.map(\.name).commonProvider))
+    withoutProvider(regions[index].name)
   }
 
   /// Whether a packet can be lost on a connection that is open and not cut.

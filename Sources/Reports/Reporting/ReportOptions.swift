@@ -39,6 +39,9 @@ public struct ReportOptions: Equatable, Sendable {
   /// The other prices of Kubernetes clusters.
   package var prices: InfrastructurePrices = InfrastructurePrices()
 
+  /// For each scenario, the arguments by which another command gets it; empty if they are unknown.
+  package var scenarioArguments: [[String]] = []
+
   /// Plain ASCII text of 80 columns, with the charts and rows that the report chooses.
   public static let plain: ReportOptions = ReportOptions()
 }

@@ -58,6 +58,8 @@ public struct Engine {
   var appliedBeforeStep: LogIndex = 0
   /// Whether the frequent observations that only probes and traces need are emitted.
   var isVerbose: Bool = false
+  /// Whether the layers above Raft emit the observations that only a trace needs.
+  public var tracesSystem: Bool = false
   /// The cluster whose Raft steps are emitted; nil for none.
   var tracedCluster: ClusterID?
 }

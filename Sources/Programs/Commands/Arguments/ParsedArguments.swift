@@ -1,3 +1,5 @@
+import FedsimText
+
 /// A command line taken apart: which options were given, with what values, and the rest.
 package struct ParsedArguments: Sendable {
   package let spec: CommandSpec
@@ -27,6 +29,13 @@ package struct ParsedArguments: Sendable {
 
   /// Returns whether `option` was given with a value.
   package func isGiven(_ option: OptionSpec) -> Bool { values[option.name] != nil }
+
+  /// Returns each use of `options` with its value, quoted for a shell.
+  func shellWords(of options: [OptionSpec]) -> [String] {
+    options.flatMap { option in
+      (values[option.name] ?? []).map { "\(option.name) \(shellQuoted($0))" }
+    }
+  }
 
   /// Every value given to a repeatable option, in order.
   package func all<Value>(_ option: ValueOption<Value>) throws(UsageError) -> [Value] {

@@ -2,6 +2,7 @@ import FedsimJSON
 import FedsimPlans
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimText
 import FedsimTopologies
 
 /// The options with which commands describe a cluster, and the loss of one of its regions, without
@@ -51,10 +52,14 @@ struct WhatIfOptions: Sendable {
   private var remark: String?
   /// The `--set` overrides that `--lose` stands for.
   private(set) var overrides: [String] = []
+  /// The options that describe each of `sources`, and those of the loss, quoted for a shell.
+  private var sourceOptions: [[String]] = []
+  private let lossOptions: [String]
 
   init(_ parsed: ParsedArguments, isEachListADesign: Bool = false) throws(UsageError) {
     let (users, nodes) = (try parsed.joined(Self.users), try parsed.last(Self.nodes))
     let (lost, length) = (try parsed.joined(Self.lose), try parsed.last(Self.length))
+    lossOptions = parsed.shellWords(of: [Self.lose.spec, Self.length.spec])
     if lost == nil, length != nil { throw parsed.error("'--for' needs '--lose'.") }
     guard let members = try parsed.joined(Self.members) else {
       if users != nil || nodes != nil {
@@ -92,11 +97,25 @@ struct WhatIfOptions: Sendable {
       return ScenarioSource(
         named: areDesigns ? name.withoutProviders : "what-if", text: scenario.text(.document))
     }
+    let given = parsed.shellWords(of: [Self.members.spec])
+    let shared = parsed.shellWords(of: [Self.users.spec, Self.nodes.spec])
+    // A design of a comparison also has the regions and the users of the others.
+    let others =
+      ["--set " + shellQuoted("regions=" + JSONNode.strings(regions).text(.compact))]
+      + (users == nil ? ["--users " + Self.regions(of: members).joined(separator: ",")] : [])
+    sourceOptions = areDesigns ? given.map { [$0] + shared + others } : [given + shared]
     guard lists.count > 1, !areDesigns else { return }
     remark =
       "the \(lists.count) lists of --members are joined into one cluster of "
       + "\(members.reduce(0) { $0 + $1.count }) members; to compare them, use 'fedsim compare' "
       + "without --vary"
+  }
+
+  /// Returns the arguments with which another command gets `source` with these `--set` overrides.
+  func arguments(for source: ScenarioSource, settings: [String]) -> [String] {
+    let own = sources.firstIndex { $0.argument == source.argument }.map { sourceOptions[$0] }
+    return (own ?? [shellPath(source.argument)]) + lossOptions
+      + settings.map { "--set " + shellQuoted($0) }
   }
 
   /// Prints the remark on joined lists, if there is one.

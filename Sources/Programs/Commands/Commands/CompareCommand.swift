@@ -3,6 +3,7 @@ import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScorecards
+import FedsimText
 
 /// `fedsim compare`: scenarios or saved results side by side; the first is the baseline.
 struct CompareCommand: Subcommand {
@@ -118,7 +119,7 @@ struct CompareCommand: Subcommand {
     if own.prices != InfrastructurePrices(), outcomes.contains(where: { $0.machines == nil }) {
       context.warn("only --price-per-gb applies, because not all clusters are Kubernetes clusters")
     }
-    try report(comparison, in: context)
+    try report(comparison, of: contenders, in: context)
     return comparison.exitCode
   }
 
@@ -196,7 +197,7 @@ struct CompareCommand: Subcommand {
   }
 
   private func report(
-    _ comparison: ComparedRuns, in context: CommandContext
+    _ comparison: ComparedRuns, of contenders: [Contender], in context: CommandContext
   ) throws(CommandFailure) {
     func options(_ isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
@@ -204,6 +205,11 @@ struct CompareCommand: Subcommand {
       (options.noisePercent, options.metrics) = (own.noisePercent, own.metrics)
       options.pricePerGigabyte = own.pricePerGigabyte
       options.prices = own.prices
+      options.scenarioArguments = contenders.map {
+        guard $0.plan != nil else { return [shellPath($0.argument)] }
+        let source = own.variants.isEmpty ? ScenarioSource($0.argument) : sources[0]
+        return whatIf.arguments(for: source, settings: shared.overrides + $0.settings)
+      }
       return options
     }
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {

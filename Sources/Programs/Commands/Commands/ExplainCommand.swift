@@ -1,7 +1,9 @@
+import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimTracing
 import Foundation
 
 /// `fedsim explain`: a reference entry, the history of one object of a federation, or the steps of
@@ -42,7 +44,8 @@ package struct ExplainCommand: Subcommand {
     overview:
       "Print the reference entry of a scenario key, a metric, a diagnostic code or an invariant. "
       + "Given a scenario with a federation instead, follow one object through writes, "
-      + "replication and reads. Given a failing trial from 'fedsim check --save', show the "
+      + "synchronization and reads, or under GitOps one commit. "
+      + "Given a failing trial from 'fedsim check --save', show the "
       + "violated invariant and the steps that led to it.",
     usage: "[<options>] <name or file>",
     arguments: [
@@ -91,9 +94,20 @@ package struct ExplainCommand: Subcommand {
         "'\(path)' is a failing trial; '--object', '--seed' and '--set' are for scenarios.")
     }
     if isTrial { return context.handOver() }
-    return try ObjectExplanation(
-      source: source, overrides: overrides, object: object, seed: seed ?? 1, limit: limit
-    ).run(in: context)
+    let plan = try source.plan(overrides: overrides, in: context)
+    let render = try Tracer.run(plan, from: source, seed: seed ?? 1, context) {
+      tracer throws(TraceError) -> (ReportOptions) -> String in
+      guard plan.federation == nil else {
+        let text = try tracer.timeline(of: object, limit: limit)
+        return { _ in text }
+      }
+      var query = TraceQuery(subject: .object)
+      query.object = object
+      let commit = try tracer.trace(query)
+      return { commit.rendered(as: .terminal, $0) }
+    }
+    try context.publish { render(context.reportOptions(isFile: $1)) }
+    return .done
   }
 
   private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {

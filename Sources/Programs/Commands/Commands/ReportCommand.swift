@@ -40,9 +40,10 @@ struct ReportCommand: Subcommand {
     let bytes = try InputFile.read(source, in: context.terminal)
     guard SavedResult.isOne(bytes) else { return try render(summaryIn: bytes, in: context) }
     let outcomes = try SavedResult.readAll(bytes, path: source).withDistinctNames(\.name)
-    let report = RunCommand.Report(
+    var report = RunCommand.Report(
       outcomes: outcomes, isList: outcomes.count > 1,
       isInterrupted: outcomes.contains { !$0.runs.allSatisfy(\.isComplete) }, shared: shared)
+    report.arguments = [shellPath(source)]
     try report.publish(in: context)
     return report.exitCode
   }

@@ -12,6 +12,8 @@ extension RunCommand {
     let isList: Bool
     let exitCode: ExitCode
     var advice: Advice?
+    /// The arguments by which another command gets the only scenario.
+    var arguments: [String] = []
     private let shared: SimulationOptions
 
     init(outcomes: [Outcome], isList: Bool, isInterrupted: Bool, shared: SimulationOptions) {
@@ -31,6 +33,7 @@ extension RunCommand {
       func options(_ isFile: Bool) -> ReportOptions {
         var options = context.reportOptions(isFile: isFile)
         (options.charts, options.by) = (shared.charts, shared.by)
+        if !isList { options.scenarioArguments = [arguments] }
         return options
       }
       let measured = EvaluatedOutcomes(outcomes, judgements)

@@ -152,6 +152,7 @@ package struct RunCommand: Subcommand {
     var report = Report(
       outcomes: outcomes, isList: isList, isInterrupted: isInterrupted, shared: shared)
     report.advice = advice
+    report.arguments = whatIf.arguments(for: sources[0], settings: shared.overrides)
     if let savePath {
       try OutputFile(savePath).write(
         ScenarioReport.resultFile(outcomes[0], exitCode: report.exitCode))

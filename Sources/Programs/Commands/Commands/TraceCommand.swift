@@ -6,25 +6,29 @@ import FedsimSimKernel
 import FedsimText
 import FedsimTracing
 
-/// `fedsim trace`: draws one request or election of a simulation. With `--to`, `fedsim-evidence`
-/// exports all Raft messages instead.
+/// `fedsim trace`: draws one request, election, object, service or outage of a simulation. With
+/// `--to`, `fedsim-evidence` exports all Raft messages instead.
 package struct TraceCommand: Subcommand {
   package enum Form: String, CaseIterable, Sendable { case datadriven, mermaid }
 
   static let follow = ValueOption<TraceSubject>(
     oneOf: "--follow <subject>",
-    "What to draw: a write or a read of median latency from the slowest region, or the election "
-      + "after the first loss of a leader. (default: write)")
+    "What to draw: a write, read or election in Raft, the synchronization of an object, the "
+      + "discovery of a service, or an outage. (default: object with a federation or GitOps, "
+      + "and otherwise write)")
+  static let object = ValueOption<String>(
+    "--object <name>", "The object, Deployment or service to follow, such as us-east-1/17 or shop.")
   static let at = PlanningOptions.durationOption(
     "--at <time>",
-    "Draw the next request from this time of the run on, or the election at or after it.",
+    "Draw the next instance from this time of the run on, or the election or outage in progress.",
     .zero...(.seconds(366 * 86_400)))
   static let from = ValueOption<String>(
     "--from <region>",
-    "Draw a request from this region, or the election after the loss of a leader there.")
+    "Draw a request or a change from this region, the outage of its users, or the election after "
+      + "the loss of a leader there.")
   static let group = ValueOption<String>(
     "--group <name>",
-    "Name of the etcd cluster to trace. --to requires it if the scenario has more than one.")
+    "Name of the cluster to trace. --to requires it if the scenario has more than one.")
   static let to = ValueOption<Form>(
     oneOf: "--to <format>",
     "Export all Raft messages instead: datadriven (a test script in the format of etcd-io/raft, "
@@ -42,14 +46,17 @@ package struct TraceCommand: Subcommand {
 
   package static let spec = CommandSpec(
     name: "trace", purpose: .insight,
-    summary: "Draw a write, a read or an election, message by message.",
+    summary: "Watch Raft, synchronization, discovery or a failover.",
     overview:
-      "Simulate a scenario, and draw the Raft messages of one write, read or election, with a lane "
-      + "for each member that takes part. Under Kubernetes, the client is an API server.",
+      "Simulate a scenario, and draw step by step how Raft handles a write, a read or an election, "
+      + "how a federation synchronizes an object or discovers a service, or what happens from a "
+      + "fault until the recovery.",
     usage: "[<options>] <scenario>",
-    arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
+    arguments: [
+      .init("<scenario>", "A scenario file, a saved result, '-' for stdin, or 'builtin:<name>'.")
+    ],
     count: 0...1,
-    options: [follow.spec, at.spec, from.spec, group.spec] + WhatIfOptions.specs + [
+    options: [follow.spec, object.spec, at.spec, from.spec, group.spec] + WhatIfOptions.specs + [
       RunCommand.seed.spec, SharedOptions.set.spec, SimulationOptions.html.spec, to.spec,
       until.spec,
     ],
@@ -57,6 +64,9 @@ package struct TraceCommand: Subcommand {
       "fedsim trace builtin:three-regions",
       "fedsim trace builtin:three-regions --follow read --html read.html",
       "fedsim trace builtin:region-outage --follow election",
+      "fedsim trace builtin:federation",
+      "fedsim trace builtin:service-failover --follow service",
+      "fedsim trace builtin:region-lost-stretched --follow outage",
       "fedsim trace --members us-east-1=2,eu-west-1 --lose us-east-1 --at 70s",
       "fedsim trace builtin:three-regions --to datadriven --until 400ms -o raft.txt",
       "fedsim conformance raft.txt",
@@ -77,7 +87,9 @@ package struct TraceCommand: Subcommand {
   package let seed: UInt64?
   package let overrides: [String]
   private let whatIf: WhatIfOptions
-  private let subject: TraceSubject
+  /// The subject that the options name; nil for the default.
+  private let chosenSubject: TraceSubject?
+  private let objectName: String?
   private let time: SimDuration?
   private let regionName: String?
   private let groupName: String?
@@ -90,13 +102,18 @@ package struct TraceCommand: Subcommand {
     overrides = try whatIf.overrides + parsed.all(SharedOptions.set)
     (form, until) = (try parsed.last(Self.to), try parsed.last(Self.until))
     let subject = try parsed.last(Self.follow)
-    self.subject = subject ?? .write
+    objectName = try parsed.last(Self.object)
+    chosenSubject = subject ?? (objectName == nil ? nil : .object)
+    if objectName != nil, ![.object, .service].contains(chosenSubject) {
+      throw parsed.error("'--object' needs '--follow object' or '--follow service'.")
+    }
     (time, regionName) = (try parsed.last(Self.at), try parsed.last(Self.from))
     (groupName, seed) = (try parsed.last(Self.group), try parsed.last(RunCommand.seed))
     pagePath = try parsed.last(SimulationOptions.html)
     let drawingOptions = [
       ("--follow", subject != nil), ("--at", time != nil), ("--from", regionName != nil),
-      ("--html", pagePath != nil), ("--format", try GlobalOptions(parsed).format != .text),
+      ("--object", objectName != nil), ("--html", pagePath != nil),
+      ("--format", try GlobalOptions(parsed).format != .text),
     ]
     if form != nil, let (name, _) = drawingOptions.first(where: \.1) {
       throw parsed.error("'\(name)' cannot be used with '--to', which exports all messages.")
@@ -111,8 +128,10 @@ package struct TraceCommand: Subcommand {
     try outputs.checkCreatable()
     whatIf.explain(in: context)
     guard form == nil else { return context.handOver() }
-    let plan = try source.plan(overrides: overrides, in: context)
-    var query = TraceQuery(subject: subject)
+    let plan = try plan(in: context)
+    let hasObjects = plan.federation != nil || plan.gitOps != nil
+    var query = TraceQuery(subject: chosenSubject ?? (hasObjects ? .object : .write))
+    query.object = objectName
     (query.group, query.region) = (try groupIndex(in: plan), try regionIndex(in: plan))
     query.time = time.map { .zero + $0 }
     if let time, time >= plan.duration {
@@ -120,16 +139,19 @@ package struct TraceCommand: Subcommand {
         .badInput,
         "--at \(time.compactText) is too late: the run ends at \(plan.duration.compactText).")
     }
-    let seed = seed ?? plan.seed
-    let report: TraceReport
-    do throws(TraceError) {
-      report = try Tracer.trace(query, in: plan, seed: seed, context)
-    } catch {
-      switch error {
-      case .interrupted: throw CommandFailure(.interrupted)
-      case .failed(let error):
-        throw SimulatorBug(scenario: plan.name, seed: seed, reason: "\(error)").failure
-      case .notFound(let subjects): throw CommandFailure(.badInput, absence(given: subjects))
+    let report = try Tracer.run(
+      plan, from: source, seed: seed ?? plan.seed, context, absence: absence
+    ) { tracer throws(TraceError) in
+      do throws(TraceError) {
+        return try tracer.trace(query)
+      } catch {
+        guard chosenSubject == nil, case .lacks = error else { throw error }
+        query.subject = .write
+        guard var write = try? tracer.trace(query) else {
+          throw context.interrupt.isRaised() ? .interrupted : error
+        }
+        write.notes.append("No change travels between the clusters, so this is a write.")
+        return write
       }
     }
     try report.writePage(to: pagePath, context.reportOptions(isFile: true))
@@ -141,8 +163,21 @@ package struct TraceCommand: Subcommand {
     return .done
   }
 
+  /// Reads the scenario, which can be the one that a saved result contains.
+  private func plan(in context: CommandContext) throws(CommandFailure) -> Plan {
+    var source = source
+    let bytes = try source.bytes(in: context.terminal, limit: .scenarioOrResult)
+    source.contents = bytes
+    if SavedResult.isOne(bytes) {
+      source.contents = Array(try SavedResult.read(bytes, path: source.argument).document.utf8)
+      context.note("simulating the saved scenario again, which another release may do differently")
+    }
+    return try source.plan(overrides: overrides, in: context)
+  }
+
   /// Returns the error for a run that lacks the wanted instance, but has some of `subjects`.
   private func absence(given subjects: [TraceSubject]) -> String {
+    let subject = chosenSubject ?? .write
     let conditions = [
       regionName.map {
         subject == .election ? " after the loss of a leader in \($0)" : " from \($0)"

@@ -14,6 +14,8 @@ struct Contender: Sendable {
   /// As the user gave it.
   let argument: String
   var origin: Origin
+  /// The overrides that `--vary` has given it.
+  var settings: [String] = []
 
   /// Unique among the sides.
   var name: String {
@@ -80,14 +82,15 @@ struct Contender: Sendable {
     let bytes = try source.bytes(in: loader.context.terminal)
     var (found, shown): ([Contender], [Diagnostic]) = ([], [])
     for settings in variants {
-      var result = loader.read(source, bytes, varying: settings.map { "\($0.path)=\($0.value)" })
+      let overrides = settings.map { "\($0.path)=\($0.value)" }
+      var result = loader.read(source, bytes, varying: overrides)
       if result.plan != nil { result.diagnostics.removeAll(where: shown.contains) }
       shown += result.diagnostics
       guard var plan = loader.show(result, of: source) else { throw CommandFailure(.badInput) }
       // The name is also that of a file for --save.
       plan.name = settings.map { "\($0.path.split(separator: ".").last ?? "")=\($0.value)" }
         .joined(separator: ",").replacing("/", with: "-per-").withoutProviders.filter { $0 != "\"" }
-      found.append(Contender(argument: plan.name, origin: .scenario(plan)))
+      found.append(Contender(argument: plan.name, origin: .scenario(plan), settings: overrides))
     }
     return found.withDistinctNames(\.name)
   }

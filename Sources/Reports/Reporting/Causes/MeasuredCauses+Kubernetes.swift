@@ -52,7 +52,7 @@ extension MeasuredCauses {
   }
 
   /// Returns the part for the calls whose root cause `labels` name.
-  private func failedCalls(_ labels: Labels, _ amount: Int64) -> Breakdown.Part? {
+  func failedCalls(_ labels: Labels, _ amount: Int64) -> Breakdown.Part? {
     let (kind, service) = (labels[.kind] ?? "", labels[.service] ?? "")
     guard let blocker = Blocker(rawValue: kind) else {
       return CallFailure(rawValue: kind).map { failure in

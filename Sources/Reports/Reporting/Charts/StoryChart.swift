@@ -49,9 +49,7 @@ struct StoryChart {
     ]
     let outages = kinds.dropLast().filter { $0.rows.contains(where: harms.contains) }
     (self.outcomes, isLag) = (outcomes, outages.isEmpty)
-    runs = causes.map { causes in
-      causes.outcome.runs[causes.card.harms.first.flatMap { causes.card[$0]?.worstRun } ?? 0]
-    }
+    runs = causes.map { $0.outcome.runs[$0.card.shownRun] }
     func rank(_ rows: [ScoreRow]) -> Double {
       causes.flatMap { rows.map($0.card.severity) }.max() ?? 0
     }

@@ -73,6 +73,9 @@ package struct Diagram: Sendable {
   /// them. A diagram that is still too long leaves out the steps just before that period too.
   package var repetition: (period: Range<Int64>, label: String)?
 
+  /// Whether the steps are sentences, which a terminal lists without their lanes.
+  package var isStory: Bool = false
+
   package init(lanes: [Lane], steps: [Step], origin: Int64? = nil) {
     (self.lanes, self.steps, self.origin) = (lanes, steps, origin)
   }
@@ -112,11 +115,12 @@ struct DiagramClock {
 
   init(_ diagram: Diagram, unit chosen: ReportOptions.TimeUnit) {
     let scales = Quantity.duration.scales
-    let isShort = diagram.origin != nil && diagram.span < 10_000_000_000
+    let isShort = !diagram.isStory && diagram.origin != nil && diagram.span < 10_000_000_000
     unit = scales.first { $0.name == chosen.rawValue } ?? scales[isShort ? 2 : 3]
     origin = diagram.origin ?? 0
     var (step, decimals) = (unit.size, 0)
-    while step > max(10_000, min(diagram.span / 500, 1_000_000)) {
+    let finest: Int64 = diagram.isStory ? 100_000_000 : min(diagram.span / 500, 1_000_000)
+    while step > max(10_000, finest) {
       (step, decimals) = (step / 10, decimals + 1)
     }
     self.decimals = decimals

@@ -46,7 +46,7 @@ struct DiagramExcerpt {
     self.rows = rows
     let hidden = ranked.dropFirst(count).map(\.name)
     let parts = [
-      hidden.isEmpty ? nil : hidden.count > 3 ? "\(hidden.count) more members" : hidden.listed,
+      hidden.isEmpty ? nil : hidden.count > 3 ? "\(hidden.count) more lanes" : hidden.listed,
       rows.count < before ? counted(before - rows.count, "lesser step") : nil,
     ].compactMap(\.self)
     omissions = parts.isEmpty ? "" : "There is no room for \(parts.joined(separator: ", or for "))."

@@ -32,6 +32,7 @@ struct PageDiagram {
     excerpt = DiagramExcerpt(diagram, limit: 48) { $0.count <= 7 }
     steps = excerpt.rows.compactMap(\.step)
     var isAfterGap = false
+    let idleTime = max(Self.longestIdleTime, diagram.isStory ? diagram.span / 3 : 0)
     for row in excerpt.rows {
       defer { isAfterGap = row.step == nil }
       guard let step = row.step else { continue }
@@ -40,14 +41,15 @@ struct PageDiagram {
         sections.append(Section(period: min(start, diagram.origin ?? start)...step.end))
         continue
       }
-      if start - last.upperBound > (isAfterGap ? 0 : Self.longestIdleTime) {
+      if start - last.upperBound > (isAfterGap ? 0 : idleTime) {
         sections.append(Section(period: start...step.end))
       } else {
         sections[sections.count - 1].period = last.lowerBound...step.end
       }
     }
     let breaks = Double(max(0, sections.count - 1)) * Self.breakHeight
-    height = max(480, Double(steps.count) * Self.lineHeight * 1.25) + breaks
+    let lineCount = steps.reduce(0) { $0 + Self.caption(of: $1, in: diagram).count }
+    height = max(480, Double(lineCount) * Self.lineHeight * 1.25) + breaks
     unitsPerNanosecond = (height - breaks) / Double(max(1, drawnTime))
     for index in sections.indices {
       sections[index].top =
@@ -149,7 +151,7 @@ struct PageDiagram {
   private func mark(of step: Diagram.Step) -> Markup {
     let (end, columns) = (end(of: step), step.shape.lanes.map(x))
     let start = (x: columns.first ?? 84, y: y(step.start))
-    var parts = [Markup("title", caption(of: step)), line(start, end, "shaft")]
+    var parts = [Markup("title", diagram.text(of: step)), line(start, end, "shaft")]
     switch step.shape {
     case .banner: break
     case .event where !step.isHarm:
@@ -168,24 +170,29 @@ struct PageDiagram {
     return Markup("g", class: "step " + classes(of: step), parts)
   }
 
-  private func caption(of step: Diagram.Step) -> String {
+  /// Returns the lines of the caption of `step`.
+  private static func caption(of step: Diagram.Step, in diagram: Diagram) -> [String] {
     let place = step.shape.lanes.map { diagram.name(ofLane: $0).cut(to: 22) }.joined(
       separator: " → ")
-    return (place.isEmpty ? "" : place + ": ") + diagram.text(of: step)
+    return ((place.isEmpty || diagram.isStory ? "" : place + ": ") + diagram.text(of: step))
+      .wrapped(to: 62)
   }
 
   /// The caption of each step, as near to its height as the others allow, with a line to the step.
   private var captions: [Markup] {
+    let texts = steps.map { Self.caption(of: $0, in: diagram) }
+    let sizes = texts.map { Double($0.count) * Self.lineHeight }
     var heights = steps.map { y($0.end) }
     for index in heights.indices.dropFirst() {
-      heights[index] = max(heights[index], heights[index - 1] + Self.lineHeight)
+      heights[index] = max(heights[index], heights[index - 1] + sizes[index - 1])
     }
-    var limit = Self.top + height
+    var limit = Self.top + height + Self.lineHeight
     for index in heights.indices.reversed() {
-      heights[index] = min(heights[index], limit)
-      limit = heights[index] - Self.lineHeight
+      heights[index] = min(heights[index], limit - sizes[index])
+      limit = heights[index]
     }
-    return zip(steps, heights).map { step, height in
+    return steps.enumerated().map { index, step in
+      let height = heights[index]
       let (end, bend) = (end(of: step), Self.laneArea.upperBound + 20)
       let points = [(end.x, end.y), (bend, end.y), (Self.captionColumn - 66, height)]
       let path = points.map { "\($0.0.svgNumber),\($0.1.svgNumber)" }.joined(separator: " ")
@@ -194,8 +201,10 @@ struct PageDiagram {
         [
           Markup("polyline", ["points": path]),
           text(clock.text(step.end), Self.captionColumn - 8, height + 4, "right"),
-          text(caption(of: step).cut(to: 62), Self.captionColumn, height + 4, "words"),
-        ])
+        ]
+          + texts[index].enumerated().map {
+            text($1, Self.captionColumn, height + 4 + Double($0) * Self.lineHeight, "words")
+          })
     }
   }
 }

@@ -26,7 +26,7 @@ struct TerminalDiagram {
       frame.width + 2 - margin - lanes.map(leastWidth).reduce(0, +)
     }
     (self.diagram, self.clock, self.margin, width) = (diagram, clock, margin, frame.width)
-    excerpt = DiagramExcerpt(diagram, limit: limit) { spareWidth($0) >= 0 }
+    excerpt = DiagramExcerpt(diagram, limit: limit) { diagram.isStory || spareWidth($0) >= 0 }
     // The spare columns go to the narrowest lanes.
     var widths = excerpt.lanes.map(leastWidth)
     for _ in 0..<max(0, spareWidth(excerpt.lanes) - 2) {
@@ -41,6 +41,7 @@ struct TerminalDiagram {
   var omissions: String { excerpt.omissions }
 
   var lines: [Line] {
+    if diagram.isStory { return excerpt.rows.compactMap(\.step).flatMap(sentence) }
     var lines = heading(clock.unit.name, \.name, .title)
     if excerpt.lanes.contains(where: { !$0.role.isEmpty }) { lines += heading("", \.role, .plain) }
     for row in excerpt.rows {
@@ -53,6 +54,14 @@ struct TerminalDiagram {
       }
     }
     return lines
+  }
+
+  private func sentence(of step: Diagram.Step) -> [Line] {
+    let time = "\(clock.text(step.end).paddedLeft(to: margin)) \(clock.unit.name)  "
+    let style: Style = step.isHarm ? .harm : step.isAwaited ? .series(0) : .plain
+    return step.label.wrapped(to: width - time.count).enumerated().map {
+      Line([Span($0 == 0 ? time : "".paddedLeft(to: time.count)), Span($1, style)])
+    }
   }
 
   private func heading(_ unit: String, _ text: KeyPath<Diagram.Lane, String>, _ style: Style)

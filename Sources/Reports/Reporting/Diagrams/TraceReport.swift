@@ -31,9 +31,11 @@ package struct TraceReport: Reportable {
     let lead = ReportBlock.paragraph(conclusion.joined(separator: " "), isLiteral: true)
     func cover() -> PageCover {
       let picture = PageDiagram(diagram, unit: unit)
-      let key = "Time runs downward, to scale. The \(subject) waits for the thick, colored steps. "
+      let key =
+        "Time runs downward, to scale. "
+        + (hasSideMessages ? "The \(subject) waits for the thick, colored steps. " : "")
       return PageCover(
-        title: "\(scenario): one \(subject), message by message",
+        title: "\(scenario): one \(subject), step by step",
         summary: [conclusion.joined(separator: " ")],
         pictures: [.diagram(picture), .smallPrint(key + picture.omissions)], footer: notes)
     }
@@ -46,6 +48,14 @@ package struct TraceReport: Reportable {
       ])
   }
 
+  /// Whether some of the messages that are drawn are awaited, and others are not.
+  private var hasSideMessages: Bool {
+    let messages = diagram.steps.filter {
+      $0.importance > .minor && !$0.isLost && $0.shape.lanes.count > 1
+    }
+    return messages.contains(where: \.isAwaited) && !messages.allSatisfy(\.isAwaited)
+  }
+
   private func footer(after others: [String] = []) -> ReportBlock {
     .paragraph((others + notes).filter { !$0.isEmpty }.joined(separator: " "), isLiteral: true)
   }
@@ -56,7 +66,8 @@ package struct TraceReport: Reportable {
     if !diagram.steps.contains(where: { $0.importance > .minor && $0.isLost }) {
       key = ["A message is drawn at its arrival."]
     }
-    if diagram.steps.contains(where: { $0.isAwaited && $0.shape.lanes.count > 1 }) {
+    if diagram.steps.allSatisfy({ $0.shape.lanes.count < 2 }) { key = [] }
+    if hasSideMessages {
       key.append("The \(subject) waits for the arrows with ━━.")
     }
     var limit = Self.screenLines

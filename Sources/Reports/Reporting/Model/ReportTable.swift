@@ -40,6 +40,8 @@ package struct ReportTable {
   var isFullWidth: Bool = false
   /// The index of a row that has a rule above it on a terminal; nil for none.
   var totalRow: Int?
+  /// Whether a terminal draws a line under the head.
+  var hasRule: Bool = true
 
   /// Creates a table with one column, which holds a label for each row.
   init(_ title: String = "", preferred: Int = 0, labels: [String] = []) {

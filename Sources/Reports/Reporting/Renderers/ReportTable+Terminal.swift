@@ -80,7 +80,7 @@ extension ReportTable {
         return line
       }
     }
-    return lines(columns.map { Span($0.title, $0.style) }, isHead: true) + [rule]
+    return lines(columns.map { Span($0.title, $0.style) }, isHead: true) + (hasRule ? [rule] : [])
       + rows.enumerated().flatMap { ($0 == totalRow ? [rule] : []) + lines($1) }
   }
 

@@ -75,7 +75,9 @@ package struct ScenarioReport: Exportable {
         isCollapsed: !judgements.haveError, checks.blocks),
       ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(frame)),
     ]
-    return Report(cover: { page.cover }, sections: sections + page.appendix)
+    return Report(
+      cover: { page.cover },
+      sections: sections + page.appendix + (TraceHint(summary, frame.options)?.sections ?? []))
   }
 
   /// Returns the first screen, or the charts that the options select followed by the verdict.
@@ -91,8 +93,14 @@ package struct ScenarioReport: Exportable {
     return kinds.flatMap { blocks(for: $0, summary, frame) } + [
       .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)),
       .lines(judgements.flatMap { $0.violationLines(frame) }), .group(checks.blocks),
-      .group(text.blocks + [.lines(effectiveExitCode.lines)]),
+      .group(text.blocks + ending(summary, frame)),
     ]
+  }
+
+  /// Returns the last lines on a terminal: the command that traces an outage, and the exit code.
+  func ending(_ summary: ReportSummary, _ frame: ReportFrame) -> [ReportBlock] {
+    [TraceHint(summary, frame.options)?.block(in: frame), .lines(effectiveExitCode.lines)]
+      .compactMap(\.self)
   }
 
   /// Returns the tables or the chart that `--chart` selects with `kind`.

@@ -84,6 +84,11 @@ struct Statement {
     return [first] + new.prefix(2).map(\.claim)
   }
 
+  /// Returns the claim about one outage of users.
+  func claim(about outage: CallOutage) -> Claim {
+    Claim(clause: clause(about: outage), reason: reason(for: outage), link: link(to: outage))
+  }
+
   private func reason(_ breakdown: Breakdown?) -> Reason? {
     breakdown.map { Reason($0, in: outcome) }
   }

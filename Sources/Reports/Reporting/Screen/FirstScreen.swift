@@ -41,6 +41,7 @@ struct FirstScreen {
     let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
     let notes = warnings + summary.assumptions
     let faults = summary.headline.faults.map { $0.capitalizedFirst + "." }
+    let ending = [.lines(lastLines)] + report.ending(summary, frame)
     let question = report.shown.common(\.question) ?? ""
     func blocks(_ extras: [Extra]) -> [ReportBlock] {
       func count(_ extra: Extra) -> Int { extras.count { $0 == extra } }
@@ -62,7 +63,7 @@ struct FirstScreen {
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
       var verdict = verdict
       verdict.findings = Array(verdict.findings.prefix(1 + count(.finding)))
-      return all + [.group(verdict.blocks + [.lines(lastLines)])]
+      return all + [.group(verdict.blocks + ending)]
     }
     var first: [Extra] = verdict.findings.dropFirst().map { _ in .finding }
     first += expectations.prefix(Self.maxLines).map { _ in .expectation }
@@ -135,7 +136,7 @@ struct FirstScreen {
     return all.count <= 8 ? all : all.prefix(7) + [Line("For the rest, add --chart answer.")]
   }
 
-  /// What was simulated, how to see more, and the exit code.
+  /// What was simulated, and how to see more.
   private var lastLines: [Line] {
     let (count, judged) = (report.shown[0].runs.count, report.judgements.judgedCount)
     let expectations =
@@ -145,7 +146,7 @@ struct FirstScreen {
       ? ", --advise" : ""
     return frame.wrapped(
       "\(counted(count, "seed")).\(expectations) More: --chart answer,why\(advice).", .faint)
-      + report.effectiveExitCode.lines
+
   }
 }
 

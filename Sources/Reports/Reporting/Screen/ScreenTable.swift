@@ -195,6 +195,7 @@ struct ScreenTable {
     let shown = order.flatMap { row in rows.prefix(count).filter { $0.source == row } }
       .filter { omitted == nil || $0.source != omitted }.map { [Span($0.label)] + $0.cells }
     var (divided, whole) = (ReportTable(title), ReportTable())
+    (divided.hasRule, whole.hasRule) = (false, false)
     divided.columns += columns.enumerated().map {
       .init(title: $1.name, gap: 2, style: .series($0))
     }

@@ -9,7 +9,7 @@ package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
 }
 
 extension String {
-  var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
+  package var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
   var uncapitalizedFirst: String { prefix(1).lowercased() + dropFirst() }
 }
 

@@ -73,7 +73,8 @@ struct QueueMonitor: Sendable {
           Double(counts.offered - sampled[load].offered)
           * Self.requestBytes(of: context.loads[load].plan)
         guard
-          absent.isEmpty || !context.loads[load].endpoints.knownMembers.allSatisfy(absent.contains)
+          absent.isEmpty
+            || context.loads[load].endpoints.firstKnown(where: { !absent.contains($0) }) != nil
         else { continue }
         totals[cluster].offered += counts.offered - sampled[load].offered
         totals[cluster].completed += counts.completed - sampled[load].completed

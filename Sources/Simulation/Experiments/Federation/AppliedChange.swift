@@ -1,6 +1,9 @@
 import FedsimFederation
 import FedsimKeyValue
+import FedsimRaftCore
+import FedsimRaftHost
 import FedsimSimEngine
+import FedsimSimKernel
 
 /// One mutation of a log entry, as the first member of a cluster has just applied it.
 struct AppliedChange {
@@ -10,11 +13,18 @@ struct AppliedChange {
   let member: MemberIndex
   /// The revision of the member's store after the entry.
   let revision: Revision
+  let index: LogIndex
 
   var key: KeyID { mutation.key }
   var value: Value { mutation.value }
   /// The identity of the written value; nil for a deletion or a removal marker.
   var identity: UInt64? { mutation.identity }
+
+  /// Returns when the leader appended the entry to its log; now if that is no longer known.
+  func proposalTime(_ engine: Engine) -> SimTime {
+    let time = engine.groups[cluster].traces.commits.trace(of: index)?.proposed ?? .zero
+    return time > .zero ? min(time, engine.now) : engine.now
+  }
 
   /// Returns whether the key had a value other than a removal marker before this change.
   func replacesLiveValue(in store: Store) -> Bool {

@@ -30,10 +30,7 @@ enum FederationObservation: Sendable {
   case impactSince(String, RegionalFault?)
   /// A rollout of the hub has begun, reached a stage, or ended.
   case rollout(ClusterReport)
-  /// An event in the timeline of the traced object.
-  case story(ObjectStory.Event, in: ClusterID)
-  /// A lookup in a cluster included or omitted the traced endpoints.
-  case lookup(omitsObject: Bool, in: ClusterID)
+
 }
 
 extension Engine {
@@ -47,8 +44,4 @@ extension Engine {
     emitViolation(of: invariant.name, at: time, text)
   }
 
-  /// Adds an event in `cluster` to the timeline of the traced object.
-  func trace(_ event: ObjectStory.Event, in cluster: ClusterID) {
-    record(.story(event, in: cluster))
-  }
 }

@@ -185,10 +185,12 @@ extension FederationState {
   private mutating func execute(
     _ effect: AgentEffect, _ cluster: ClusterID, _ engine: inout Engine
   ) {
+    if engine.tracesSystem { trace(effect, in: cluster, engine) }
     switch effect {
     case .send(let message, let peer, let cause):
       checker.checkMessage(message, from: cluster, to: peer, engine)
       let arrival = transport.send(message, from: cluster, to: peer, cause, &engine)
+      if engine.tracesSystem { trace(message, from: cluster, to: peer, arrival: arrival, engine) }
       if case .write(let write) = message, let arrival {
         checker.clock.recordCall(
           write, from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
@@ -212,11 +214,11 @@ extension FederationState {
     case .judged(let member, let verdict) where setup.authority != nil:
       checker.recordHubInputChange(at: engine.now)
       guard verdict == .bad else { return }
-      traceWorkload(.missed(cluster: engine.name(of: member)), in: setup.center, engine)
+      traceWorkload(.missed(member), in: setup.center, engine)
       failover.recordDetection(of: member, engine)
     case .evicted(let member):
       checker.recordHubInputChange(at: engine.now)
-      traceWorkload(.givenUp(cluster: engine.name(of: member)), in: cluster, engine)
+      traceWorkload(.givenUp(member), in: cluster, engine)
       failover.recordEviction(of: member, transport, engine)
     case .stopped(let isFenced):
       engine.markExercised(.fenced)

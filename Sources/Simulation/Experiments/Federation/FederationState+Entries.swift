@@ -68,7 +68,9 @@ extension FederationState {
     }
     for mutation in mutations {
       dispatch(
-        AppliedChange(mutation: mutation, cluster: cluster, member: m, revision: entry.revision),
+        AppliedChange(
+          mutation: mutation, cluster: cluster, member: m, revision: entry.revision,
+          index: entry.index),
         &engine)
     }
     if hasCopies { checker.checkCopiesWrittenByAgent(in: cluster, isAgent: hasMetadata, engine) }
@@ -156,9 +158,9 @@ extension FederationState {
       changes.endDeletion(of: object, engine)
     case .cluster:
       let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
-      let name = engine.name(of: subject)
+
       traceOperatorAction(
-        isDrained ? .drained(cluster: name) : .uncordoned(cluster: name), change.cluster, engine)
+        isDrained ? .drained(subject) : .uncordoned(subject), change.cluster, engine)
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
       traceOperatorAction(.rearranged, change.cluster, engine)

@@ -10,6 +10,7 @@ import FedsimSimEngine
 extension FederationState {
   /// Makes `cluster` export `service`, with the endpoints that are ready now.
   mutating func export(_ service: ServiceID, from cluster: ClusterID, _ engine: inout Engine) {
+    engine.trace(.endpointsChanged(service: service.number, in: cluster))
     let mutations = discovery.export(service, from: cluster, ready: ready[service][cluster])
     transport.proposeUntracked(mutations, in: cluster, &engine)
   }
@@ -60,6 +61,7 @@ extension FederationState {
   ) {
     pods.setReady(count, of: service, in: cluster, at: engine.now)
     updateCapacity(of: service, engine)
+    engine.trace(.endpointsChanged(service: service.number, in: cluster))
     if tracedService == service { engine.trace(.running(pods: count), in: cluster) }
     checkDeletion(of: service, engine)
     reportPods(of: service, in: cluster, &engine)
@@ -95,7 +97,7 @@ extension FederationState {
     if let key = tracedObject, let owner = engine.keys.catalogue.owner(of: key),
       directory.endpoints(of: service, in: owner) == key
     {
-      engine.record(.lookup(omitsObject: lost.contains(owner), in: local))
+      engine.trace(.lookup(omitsObject: lost.contains(owner)), in: local)
     }
     return answer
   }
@@ -220,9 +222,9 @@ extension FederationState {
     else { return }
     switch stage {
     case .published:
-      engine.trace(.published(place: engine.name(of: cluster)), in: ClusterID(observer))
-    case .found: engine.trace(.found(region: engine.plan.regions[observer].name), in: cluster)
-    case .reached: engine.trace(.reached(region: engine.plan.regions[observer].name), in: cluster)
+      engine.trace(.published(cluster), in: ClusterID(observer))
+    case .found: engine.trace(.found(region: observer), in: cluster)
+    case .reached: engine.trace(.reached(region: observer), in: cluster)
     case .detected, .evicted, .placed, .shown, .started, .returned, .mistaken: break
     }
   }

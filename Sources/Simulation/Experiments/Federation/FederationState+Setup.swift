@@ -115,14 +115,14 @@ extension FederationState {
 
 extension FederationPlan {
   /// The hub; nil if the strategy has none.
-  var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
+  package var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
 
   /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
   /// others fetch. Nil if each cluster has its own objects.
   var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
 
   /// Whether the clusters tell each other of the endpoints of some service.
-  var exportsServices: Bool { services.contains(where: \.isExported) }
+  package var exportsServices: Bool { services.contains(where: \.isExported) }
 
   /// Whether services are not replicated, because lookups are forwarded and no service has routes.
   var keepsServicesHome: Bool {

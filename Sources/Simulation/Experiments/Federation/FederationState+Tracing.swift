@@ -1,8 +1,11 @@
+import FedsimControllers
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
+import FedsimRaftHost
 import FedsimResults
 import FedsimSimEngine
+import FedsimSimKernel
 
 // The timeline of the one object that a run traces.
 extension FederationState {
@@ -28,9 +31,15 @@ extension FederationState {
     return (affected + exporters).first.flatMap { directory.endpoints(of: service, in: $0) }
   }
 
-  /// Starts the timeline of the object in `keys` with the pods or endpoints that it has at first.
-  mutating func startTracing(_ keys: [KeyID], _ engine: Engine) {
-    replication.tracedKeys = keys
+  /// Returns the service whose first EndpointSlice in some cluster is `key`; nil for other keys.
+  func service(ofSlice key: KeyID, _ engine: Engine) -> ServiceID? {
+    guard engine.keys.writerRegion(of: key) == nil, let owner = engine.keys.catalogue.owner(of: key)
+    else { return nil }
+    return ready.indices.first { directory.endpoints(of: $0, in: owner) == key }
+  }
+
+  /// Starts the timeline of the traced object with the pods or endpoints that it has at first.
+  func traceInitialPods(_ engine: Engine) {
     if let wanted = tracedService.map({ pods.wanted[$0] }) {
       for cluster in wanted.indices where wanted[cluster] > 0 {
         engine.trace(.running(pods: wanted[cluster]), in: cluster)
@@ -44,12 +53,12 @@ extension FederationState {
   }
 
   /// Adds `event` to the timeline if the traced object is a workload.
-  func traceWorkload(_ event: ObjectStory.Event, in cluster: ClusterID, _ engine: Engine) {
+  func traceWorkload(_ event: ObjectEvent, in cluster: ClusterID, _ engine: Engine) {
     if tracedService != nil { engine.trace(event, in: cluster) }
   }
 
   /// Adds `event` to the timeline for each cluster in `region` that may have the traced object.
-  func trace(_ event: ObjectStory.Event, inRegion region: Int, _ engine: Engine) {
+  func trace(_ event: ObjectEvent, inRegion region: Int, _ engine: Engine) {
     guard tracedObject != nil else { return }
     for cluster in engine.groups.indices
     where engine.region(of: cluster) == region
@@ -60,38 +69,87 @@ extension FederationState {
   }
 
   /// Adds an operator's action on `hub` to the timeline, if that hub owns the traced object.
-  func traceOperatorAction(_ event: ObjectStory.Event, _ hub: ClusterID, _ engine: Engine) {
+  func traceOperatorAction(_ event: ObjectEvent, _ hub: ClusterID, _ engine: Engine) {
     guard let key = tracedObject, engine.keys.catalogue.owner(of: key) == hub else { return }
     engine.trace(event, in: hub)
   }
 
-  /// Adds `change` to the timeline if it concerns the traced object. `StoryTeller` numbers the
-  /// versions, and `ReplicationMonitor` reports the copies.
+  /// Reports what the agent of `cluster` has found out about another cluster.
+  @inline(never) func trace(_ effect: AgentEffect, in cluster: ClusterID, _ engine: Engine) {
+    switch effect {
+    case .observe(let observation, let origin):
+      engine.trace(.watch(observation, of: origin, in: cluster))
+    case .judged(let other, let verdict) where verdict != .unknown:
+      engine.trace(.judged(other, isHealthy: verdict == .good, by: cluster))
+    case .evicted(let member): engine.trace(.evicted(member))
+    case .stopped(true): engine.trace(.fenced(cluster))
+    default: break
+    }
+  }
+
+  /// Adds `message` to the timeline if it carries a version of the traced object.
+  @inline(never) func trace(
+    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, arrival: SimTime?,
+    _ engine: Engine
+  ) {
+    guard tracedObject != nil else { return }
+    func add(_ key: KeyID, _ value: Value?, _ carrier: ObjectEvent.Carrier) {
+      let (role, object) = engine.keys.catalogue.meaning(of: key)
+      guard replication.tracedKeys.contains(object), role == .object || role == .work(peer) else {
+        return
+      }
+      let identity = value.flatMap { version(of: object, in: $0) }
+      engine.trace(.sent(identity: identity, carrier, to: peer, arrival: arrival), in: cluster)
+    }
+    func add(_ write: RemoteWrite, _ carrier: ObjectEvent.Carrier) {
+      if case .copy(let key, let value) = write.content { add(key, value, carrier) }
+      if case .tombstone(let key) = write.content { add(key, nil, carrier) }
+    }
+    switch message {
+    case .stream(.events(_, let frame)):
+      for event in frame.events { add(event.key, event.value, .watch) }
+    case .stream(.page(_, let page)):
+      for entry in page.entries { add(entry.key, entry.value, .list) }
+    case .write(let write): add(write, setup.strategy == .gossip ? .gossip : .push)
+    case .rumours(let writes): for write in writes { add(write, .gossip) }
+    default: break
+    }
+  }
+
+  /// Returns the identity of the version of `object` that `value` is a copy of; nil for a removal.
+  private func version(of object: KeyID, in value: Value) -> UInt64? {
+    value.liveIdentity.map { pods.services[object] == nil ? $0 : value.template.identity }
+  }
+
+  /// Adds `change` to the timeline if it concerns the traced object. `ReplicationMonitor` reports
+  /// the copies.
   func trace(_ change: AppliedChange, _ engine: Engine) {
     let (catalogue, cluster) = (engine.keys.catalogue, change.cluster)
     let (role, object) = catalogue.meaning(of: change.key)
     guard replication.tracedKeys.contains(object) else { return }
     let isDelete = if case .delete = change.mutation { true } else { false }
-    let event: ObjectStory.Event
+    let event: ObjectEvent
     switch role {
     case .object where catalogue.owner(of: object) == cluster:
-      if isDelete || shared?.isDeletion(change.value.identity) == true {
-        event = .deleted(version: 0)
-      } else if catalogue.object(object)?.kind == .endpointSlice {
-        event = .running(pods: Int(change.value.objectVersion.detail))
-      } else {
-        event = .written(version: 0, bytes: Int(change.value.sizeInBytes))
+      let endpoints = service(ofSlice: object, engine).flatMap {
+        directory.readyEndpoints(of: $0, in: cluster, seenBy: engine.members[change.member].store)
       }
+      event = .written(
+        ObjectEvent.Write(
+          identity: version(of: object, in: change.value),
+          isDeletion: isDelete || shared?.isDeletion(change.value.identity) == true,
+          bytes: Int(change.value.sizeInBytes), endpoints: endpoints,
+          proposedAt: change.proposalTime(engine)))
     case .binding where !isDelete:
       event = FederationAgent.isScheduled(change.mutation) ? .scheduled : .bound
     case .work(let member):
-      let name = engine.name(of: member)
-      event = change.identity == nil ? .withdrawn(cluster: name) : .ordered(cluster: name)
+      event =
+        version(of: object, in: change.value).map { .ordered(member, identity: $0) }
+        ?? .withdrawn(member)
     case .report(let member) where !isDelete:
       let key = catalogue.key(.work(member), of: object)
       guard let work = transport.store(of: cluster, engine).record(of: key) else { return }
-      let name = engine.name(of: member)
-      event = work.value.isRemoval ? .removed(cluster: name) : .reported(cluster: name)
+      event = work.value.isRemoval ? .removed(member) : .reported(member)
     case .deletion where !isDelete: event = .terminating
     default: return
     }

@@ -17,6 +17,8 @@ package enum RunEvent: Sendable {
   case requestEnded(EndedRequest)
   /// The followed request passed a stage outside of Raft.
   case request(RequestStage)
+  /// Something happened above Raft, in a run that traces the whole system.
+  indirect case system(SystemEvent)
 }
 
 /// An operation of a client that has succeeded or failed.

@@ -8,7 +8,8 @@ import FedsimSimKernel
 /// A run that reports its events while it is simulated. Its history is that of an ordinary run with
 /// the same seed.
 package final class TracedRun {
-  private var simulation: Simulation
+  var simulation: Simulation
+  var lagSampler: LagSampler?
   private var hasStarted: Bool = false
   /// The followed request, and the time at which it is due.
   private var followed: (id: OperationID, due: SimTime)?
@@ -17,9 +18,11 @@ package final class TracedRun {
   private var isWaitingForReadRound: Bool = false
   private var pending: [RunEvent] = []
 
-  package init(plan: Plan, seed: UInt64) throws(ExperimentError) {
+  /// With `tracesSystem`, the run also reports what happens above Raft.
+  package init(plan: Plan, seed: UInt64, tracesSystem: Bool = false) throws(ExperimentError) {
     simulation = try Simulation(plan: plan, seed: seed)
     simulation.observers.traced = []
+    simulation.system.engine.tracesSystem = tracesSystem
   }
 
   /// The engine, as the latest event has left it.
@@ -52,6 +55,14 @@ package final class TracedRun {
       if handled % 4_096 == 0, !progress() { return false }
     } while handleNextEvent(until: limit)
     return true
+  }
+
+  /// Ends a run that has been simulated to its end, and returns its result. `consume` gets what is
+  /// reported only then, such as the copies that are still missing.
+  package func finish(consume: (RunEvent) -> Void) -> SeedResult {
+    let result = simulation.result(isComplete: true)
+    for event in simulation.takeTracedEvents() { consume(event) }
+    return result
   }
 
   private func handleNextEvent(until limit: SimTime) -> Bool {

@@ -326,7 +326,7 @@ struct HostedCluster: Sendable {
         !context.engine.isServing(member)
         && !context.engine.isCut(context.loads[load].path(to: member))
       guard let since = watches[server].unusableSince, isRefused || now - since >= .seconds(10),
-        let other = context.loads[load].endpoints.knownMembers.first(where: {
+        let other = context.loads[load].endpoints.firstKnown(where: {
           !context.isUnusable($0, for: load)
         })
       else { continue }
@@ -336,7 +336,7 @@ struct HostedCluster: Sendable {
       context.engine.isRunning($0.member) && context.engine.members[$0.member].knownLeader == .none
     }
     let reachesEtcd = loads.map { load in
-      context.loads[load].endpoints.knownMembers.contains { context.canConnect(load, to: $0) }
+      context.loads[load].endpoints.firstKnown { context.canConnect(load, to: $0) } != nil
     }
     let isCut = paths.map(context.engine.network.isCut)
     let serverCount = loads.count

@@ -8,7 +8,7 @@ import FedsimSimKernel
 struct KubernetesObserver: Sendable {
   private let plan: KubernetesPlan
   private let layout: KubernetesLayout
-  private var recorder: KubernetesRecorder
+  var recorder: KubernetesRecorder
   private var pods: PodObserver
   private var nodePool: NodePoolObserver
   /// The downtime of each user.

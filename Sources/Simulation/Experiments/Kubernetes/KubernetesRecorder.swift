@@ -11,6 +11,8 @@ struct KubernetesRecorder: Sendable {
   var disruptions: [SimTime] = []
   var records: RunRecords = RunRecords()
   var series: RunSeries
+  /// The measurements that a trace has not taken yet; nil if the run is not traced.
+  var traced: [SystemEvent]?
   private let cluster: String
   private let regions: [String]
   private let services: [String]
@@ -40,12 +42,14 @@ struct KubernetesRecorder: Sendable {
 
   /// Adds `amount` to a counter. Adding zero makes the counter appear in every window.
   mutating func count(_ metric: Metric, _ labels: Labels, _ amount: Int64 = 1) {
+    traced?.append(.measured(metric, labels, amount))
     for window in windows where amount == 0 && metric.entry.hasWindows || contains(window, metric) {
       records.count(metric, labels, amount, window: window)
     }
   }
 
   mutating func sample(_ metric: Metric, _ labels: Labels, _ value: Int64) {
+    traced?.append(.measured(metric, labels, value))
     for window in windows where contains(window, metric) {
       records.sample(metric, labels, value, window: window)
     }

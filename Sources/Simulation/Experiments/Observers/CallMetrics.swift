@@ -136,6 +136,7 @@ struct CallMetrics: Sendable {
           .callDowntimeUncertainty: outage.uncertainty.nanoseconds,
           .callOutageShare: outage.downtime > .zero ? outage.failed * 1_000_000 / outage.calls : 0,
         ])
+      records.addDowntime(.callDowntime, labels, outage.periods)
       records.markUnrecovered(.callDowntime, Labels(region), age: outage.unrecovered)
       for (cause, time) in outage.causes.parts where time > .zero {
         records.count(.callDowntimeBy, cause.added(to: labels.pairs, plan), time.nanoseconds)

@@ -53,7 +53,7 @@ struct FederationMetrics: Sendable {
       if let fault = fault ?? latestFault { record(kind, duration, of: fault) }
     case .impactSince(let kind, let fault):
       if let fault = fault ?? latestFault { record(kind, now - fault.at, of: fault) }
-    case .faultBegan, .story, .lookup, .rollout: break
+    case .faultBegan, .rollout: break
     }
   }
 

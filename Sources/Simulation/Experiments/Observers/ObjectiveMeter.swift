@@ -1,3 +1,4 @@
+import FedsimResults
 import FedsimSimKernel
 
 /// Measures the time for which the share of one load's calls that succeeded was below an objective.
@@ -66,6 +67,8 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
   struct Result: Sendable {
     /// The total time below the objective.
     var downtime: SimDuration = .zero
+    /// The time from the first failure to the last of each period.
+    var periods: [ExpectRule.Window] = []
     /// The calls of that time, and how many of them failed.
     var calls: Int64 = 0
     var failed: Int64 = 0
@@ -181,6 +184,10 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     guard period.failed > 0 else { return }
     let meanGap = period.length / max(1, period.failed - 1)
     result.downtime += period.length + (hasRecovered ? meanGap * 2 : .zero)
+    if period.length > .zero {
+      result.periods.append(
+        .init(from: period.firstFailure.nanoseconds, to: period.lastFailure.nanoseconds))
+    }
     period.waits.settle()
     result.causes.add(period.waits.parts)
     result.overlaps.add(period.waits.overlaps)

@@ -11,7 +11,7 @@ struct Observers: Sendable {
   private static let sampleInterval: SimDuration = .milliseconds(100)
 
   var probe: Probe?
-  var story: StoryTeller?
+
   /// The events that a trace has not taken yet; nil if the run is not traced.
   var traced: [RunEvent]?
   private var records: RunRecords = RunRecords()
@@ -54,6 +54,7 @@ struct Observers: Sendable {
 
   mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
     let now = context.now
+    if context.engine.tracesSystem { recordForTrace(observation, context.engine) }
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request):
@@ -70,12 +71,12 @@ struct Observers: Sendable {
       clients.recordSkippedWrites(Int64(count), of: load, at: now)
     case .clientsLost(let load): clients.setLost(true, load, at: now)
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
-    case .read(let key, let staleness, let member, let from, let to):
+    case .read(_, let staleness, _, let from, let to):
       reads.recordRead(staleness, from: from, to: to)
       if from != to, context.isFederated {
         clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
       }
-      story?.recordRead(of: key, staleness, at: member, in: to, context.engine)
+
     case .resolved(let region, let isLocal, let deadFor):
       reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor)
       if deadFor != nil { federation.record(.wrongAnswer, at: now) }
@@ -99,7 +100,12 @@ struct Observers: Sendable {
     case .kubernetesBegan(let cluster, let objects):
       let plan = context.engine.plan
       kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))
-    case .kubernetes(let cluster, let report): kubernetes[cluster].consume(report, context.engine)
+      if context.engine.tracesSystem { kubernetes[cluster].recorder.traced = [] }
+    case .kubernetes(let cluster, let report):
+      kubernetes[cluster].consume(report, context.engine)
+      guard context.engine.tracesSystem else { return }
+      for event in kubernetes[cluster].recorder.traced ?? [] { trace(event) }
+      kubernetes[cluster].recorder.traced = []
     case .controlPlaneSampled(let cluster, let state): kubernetes[cluster].record(state, at: now)
     case .deliveryBlocked(let blocked):
       for case (let cluster?, let blocker) in blocked {
@@ -112,7 +118,7 @@ struct Observers: Sendable {
   mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
-    if traced != nil { recordForTrace(observation) }
+    if traced != nil { recordForTrace(observation, engine) }
     if isClosing { markUnrecovered(observation, engine.plan) }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
@@ -133,22 +139,11 @@ struct Observers: Sendable {
     case .custom(let observation as FederationObservation):
       federation.consume(observation, at: engine.now)
       outages?.consume(observation)
-      story?.consume(observation, engine)
+
       guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
       hub.recorder.now = engine.now
       hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
       hubRollouts = hub
-    default: break
-    }
-  }
-
-  @inline(never) private mutating func recordForTrace(_ observation: EngineObservation) {
-    switch observation {
-    case .raft(let member, let activity): traced?.append(.raft(member, activity))
-    case .timeline(let event): traced?.append(.timeline(event))
-    case .roleChanged(let member, let change, _): traced?.append(.roleChanged(member, change))
-    case .reachableLeaderChanged(let cluster, let leader):
-      traced?.append(.leaderChanged(cluster, leader))
     default: break
     }
   }
@@ -198,6 +193,7 @@ struct Observers: Sendable {
     nextSample = context.now + Self.sampleInterval
     queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance)
     federation.sampleLag(context)
+    if context.engine.tracesSystem { trace(.sampled) }
   }
 
   /// Closes all measurements at `end`, and returns the result of the run.

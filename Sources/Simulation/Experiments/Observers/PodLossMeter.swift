@@ -11,7 +11,7 @@ struct PodLossMeter: Sendable {
   private var knownLosses: Int = 0
   /// The start of the period in progress; nil if there is none.
   private var since: SimTime?
-  private var longest: SimDuration = .zero
+  private var longest: ExpectRule.Window = .init(from: 0, to: 0)
   /// The highest share of the replicas that was missing, in parts per million.
   private var highestShare: Int64 = 0
 
@@ -30,12 +30,16 @@ struct PodLossMeter: Sendable {
   }
 
   private mutating func endPeriod(at now: SimTime) {
-    if let start = since.take() { longest = max(longest, now - start) }
+    guard let start = since.take(), (now - start).nanoseconds > longest.to - longest.from else {
+      return
+    }
+    longest = .init(from: start.nanoseconds, to: now.nanoseconds)
   }
 
   mutating func finish(at end: SimTime, _ labels: Labels, into records: inout RunRecords) {
     records.markUnrecovered(.capacityLostFor, labels, age: end - (since ?? end))
     endPeriod(at: end)
-    records.add(labels, [.capacityLost: highestShare, .capacityLostFor: longest.nanoseconds])
+    records.add(labels, [.capacityLost: highestShare, .capacityLostFor: longest.to - longest.from])
+    if longest.to > 0 { records.addDowntime(.capacityLostFor, labels, [longest]) }
   }
 }

@@ -31,14 +31,18 @@ struct GlobalBalancer: Sendable {
     return candidates.prefix { $0.distance == candidates[0].distance }.map(\.site)
   }
 
-  mutating func setHealthy(_ isHealthy: Bool, _ site: SiteIndex, at now: SimTime) {
+  /// Records a verdict on `site`, and returns whether it differs from the previous one.
+  @discardableResult
+  mutating func setHealthy(_ isHealthy: Bool, _ site: SiteIndex, at now: SimTime) -> Bool {
     guard let index = sites.firstIndex(where: { $0.site == site }) else {
       preconditionFailure("a balancer probed a site without its service")
     }
+    let isNews = self.isHealthy[index] != isHealthy
     self.isHealthy[index] = isHealthy
     let answer = nearestHealthySites()
     if answer != currentSites { answers.append((now, answer)) }
     while answers.count > 2, answers[2].since + timeToLive < now { answers.remove(at: 1) }
+    return isNews
   }
 
   /// Returns the distribution of `site(for:at:)` over all clients, of which the share `ignoring`

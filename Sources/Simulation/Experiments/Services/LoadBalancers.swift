@@ -254,13 +254,17 @@ struct LoadBalancers: Sendable {
         if case .site(let site, let load) = target,
           checks[index].passes == services[service].globalBalancer?.recoveryThreshold
         {
-          global[load][service]?.setHealthy(true, site, at: context.now)
-          context.endpoints.hasChanged = true
+          setHealthy(true, site, of: service, for: load, states, &context)
         }
         guard let passes else { continue }
         runCheck(index, passes ? .probeAnswered(number) : .probeFailed(number), states, &context)
       case (.verdict(let verdict), .node(let node)):
         let site = context.endpoints.nodes[node].site
+        if context.engine.tracesSystem, verdict == .bad, healthyNodes[service][site].contains(node)
+        {
+          context.engine.trace(
+            .nodeFailedCheck(node.number, region: context.endpoints.sites[site].region))
+        }
         healthyNodes[service][site].removeAll { $0 == node }
         if verdict == .good { healthyNodes[service][site].append(node) }
       // A site recovers by its number of passed probes.
@@ -272,10 +276,25 @@ struct LoadBalancers: Sendable {
               + [.init(.service, services[service].name)])
           context.engine.emit(.sample(.callDetection, labels, (context.now - since).nanoseconds))
         }
-        global[load][service]?.setHealthy(false, site, at: context.now)
-        context.endpoints.hasChanged = true
+        setHealthy(false, site, of: service, for: load, states, &context)
       }
     }
+  }
+
+  private mutating func setHealthy(
+    _ isHealthy: Bool, _ site: SiteIndex, of service: Int, for load: LoadIndex,
+    _ states: ServiceStates, _ context: inout ClientContext
+  ) {
+    let isNews = global[load][service]?.setHealthy(isHealthy, site, at: context.now)
+    context.endpoints.hasChanged = true
+    guard context.engine.tracesSystem, isNews == true else { return }
+    let regions = ([site] + (global[load][service]?.currentSites ?? [])).map {
+      states.network.places[context.place(of: $0)].region
+    }
+    context.engine.trace(
+      .siteChecked(
+        region: regions[0], isHealthy: isHealthy, load: load.number,
+        targets: Array(regions.dropFirst())))
   }
 
   /// Returns whether a probe of `node` passes; nil if it gets no answer.

@@ -164,6 +164,14 @@ extension ServiceClients {
     _ context: inout ClientContext
   ) {
     let region = context.loads[context.operations[id].load].plan.region
+    if context.engine.tracesSystem, service.number < services.count {
+      let load = context.operations[id].load
+      context.engine.trace(
+        .lookedUp(
+          service: resolveAlias(service).number, endpoints, in: context.loads[load].cluster,
+          load: load.number,
+          ignoresTTL: calls[id]?.client.ignoresTimeToLive == true))
+    }
     for site in endpoints.map(\.site) {
       let service = resolveAlias(service)
       context.federation?.recordFailoverStage(

@@ -63,7 +63,14 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
   }
 
   /// The members that clients know.
-  public var knownMembers: [Member] { members.indices.filter { isKnown[$0] }.map { members[$0] } }
+  @inlinable public var knownMembers: [Member] {
+    members.indices.filter { isKnown[$0] }.map { members[$0] }
+  }
+
+  /// Returns the nearest member that clients know and that `isWanted`.
+  @inlinable public func firstKnown(where isWanted: (Member) -> Bool) -> Member? {
+    members.indices.first { isKnown[$0] && isWanted(members[$0]) }.map { members[$0] }
+  }
 
   /// Makes `member` known to clients, or unknown.
   @inlinable public mutating func enable(_ member: Member) { setKnown(member, true) }

@@ -28,7 +28,7 @@ struct DriftMonitor: Sendable {
         let edit = edits.remove(at: index)
         emitDriftDuration(edit, until: now, engine)
         guard tracedObject == copy else { continue }
-        engine.trace(.corrected(after: (now - edit.since).nanoseconds), in: cluster)
+        engine.trace(.corrected(after: now - edit.since), in: cluster)
       }
     }
   }

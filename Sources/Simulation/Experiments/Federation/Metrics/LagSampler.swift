@@ -103,7 +103,7 @@ struct LagSampler: Sendable {
   }
 
   /// Returns what currently delays the copies on `link`.
-  private func lagCause(
+  func lagCause(
     on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause {
     if isInterrupted(link, transport, engine) {

@@ -85,7 +85,7 @@ struct ReplicationMonitor: Sendable {
         engine.keys.catalogue)
     ledger.served(
       change.key, sighting, at: ReplicaID(change.cluster), now: engine.now, into: &samples)
-    emitBufferedLagSamples(engine)
+    emitBufferedLagSamples(of: change, engine)
   }
 
   /// Returns what a reader observes if `cluster` has no copy of an object of `owner`: its absence
@@ -109,7 +109,7 @@ struct ReplicationMonitor: Sendable {
     ledger.reflected(
       ReplicaID(origin), through: revision, at: ReplicaID(change.cluster), now: engine.now,
       into: &samples)
-    emitBufferedLagSamples(engine)
+    emitBufferedLagSamples(of: change, engine)
   }
 
   /// Expects `member` to have `object`, because the hub has created a Work for it.
@@ -132,11 +132,12 @@ struct ReplicationMonitor: Sendable {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
   }
 
-  private mutating func emitBufferedLagSamples(_ engine: Engine) {
-    if let last = samples.last, tracedKeys.contains(last.key) {
-      let cluster = ClusterID(Int(last.replica.index))
-      engine.trace(.shown(lag: last.lag.nanoseconds), in: cluster)
-      if tracedKeys.allSatisfy(ledger.isEverywhere) { engine.trace(.converged, in: cluster) }
+  private mutating func emitBufferedLagSamples(of change: AppliedChange, _ engine: Engine) {
+    if !tracedKeys.isEmpty, case let own = samples.filter({ tracedKeys.contains($0.key) }),
+      !own.isEmpty
+    {
+      engine.trace(.copied(own, proposedAt: change.proposalTime(engine)), in: change.cluster)
+      if tracedKeys.allSatisfy(ledger.isEverywhere) { engine.trace(.converged, in: change.cluster) }
     }
     for sample in samples { record(sample, at: engine.now, engine) }
     samples.empty()
@@ -144,6 +145,7 @@ struct ReplicationMonitor: Sendable {
 
   private mutating func record(_ sample: LagSample, at time: SimTime, _ engine: Engine) {
     if sample.lag > Self.convergedLag { lastLateArrival = time }
+    engine.trace(.replicated(sample, dueAt: time - sample.lag))
     guard sample.acknowledgedAt >= engine.measuredFrom else { return }
     let from = engine.region(of: ClusterID(Int(sample.source.index)))
     let to = engine.region(of: ClusterID(Int(sample.replica.index)))

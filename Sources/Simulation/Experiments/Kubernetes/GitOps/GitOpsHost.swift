@@ -114,6 +114,7 @@ struct GitOpsHost: Sendable {
     _ step: Int, _ clusters: inout [HostedCluster], _ context: inout ClientContext
   ) {
     commitCount += 1
+    context.engine.trace(.gitCommitted(revision: commitCount, step: step))
     var specs = targets.map { ($0.waiting.last ?? $0.pushed).specs }
     for rollout in context.engine.plan.steps[step].rollouts {
       let change = rollout.change
@@ -152,6 +153,7 @@ struct GitOpsHost: Sendable {
     self.pipeline = pipeline
     var isNotified = instances.map { _ in false }
     for (cluster, revision) in promoted {
+      context.engine.trace(.gitReleased(revision: revision, to: clusters[cluster].group))
       for index in targets.indices where targets[index].cluster == cluster {
         while targets[index].pushed.revision < revision {
           targets[index].pushed = targets[index].waiting.removeFirst()
@@ -326,6 +328,8 @@ struct GitOpsHost: Sendable {
         let end = Event.fetchEnded(
           application: Int16(application), epoch: instance.epoch, succeeded: delay != nil)
         let time = delay.map { $0 * Self.fetchRoundTrips } ?? Self.fetchTimeout
+        let cluster = clusters[targets[instance.targets[application]].cluster].group
+        context.engine.trace(.gitFetch(for: cluster, endsAt: delay == nil ? nil : now + time))
         clusters[home].schedule(.gitOps(end), at: now + time, &context)
       case .apply(let application, let specs):
         let index = instance.targets[application]

@@ -77,7 +77,11 @@ struct Database: Sendable {
       group = ReplicaGroup(plan, view, primary: first, phase: phase)
       targets = IndexedTable(repeating: first, count: table.nodes.count)
     }
+    let before = engine.tracesSystem ? group.map(DatabaseStatus.init) : nil
     if isDue { group?.update(view, at: engine.now) }
+    if let before, let after = group.map(DatabaseStatus.init), after != before {
+      engine.trace(.database(service: service, was: before, now: after))
+    }
     announcePrimary(table, network, engine)
     let shutdowns = pods.map { table.pods[$0].stopsAt }.filter { $0 > engine.now }
     nextUpdate = (shutdowns + [group?.nextUpdate].compactMap(\.self)).min()

@@ -21,6 +21,14 @@ extension ServiceClients {
     _ context: inout ClientContext
   ) {
     var hop = new
+    switch hop.source {
+    case .client: break
+    case .ingress, .node:
+      context.engine.trace(
+        .lookedUp(
+          service: hop.service, hop.endpoints, in: context.engine.cluster(of: hop.member),
+          load: nil, ignoresTTL: false))
+    }
     hop.depth = callers[Int(slot)].count
     // A connection that a client keeps to a pod passes no proxy.
     if let proxy = mesh.proxy, call.connection == nil || hop.depth > 0 {

@@ -4,9 +4,9 @@ import FedsimSimKernel
 
 /// The endpoints that a service has at one site. The sites are the clusters, followed by one for
 /// each region that stands for servers outside of all clusters.
-struct SiteEndpoints: Sendable {
-  var site: Int
-  var count: Int
+package struct SiteEndpoints: Sendable {
+  package var site: Int
+  package var count: Int
 }
 
 /// The source address of a call, which is all that a service with session affinity knows of it.

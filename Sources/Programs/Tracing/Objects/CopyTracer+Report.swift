@@ -1,0 +1,176 @@
+import FedsimExperiments
+import FedsimFederation
+import FedsimJSON
+import FedsimPlans
+import FedsimReporting
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimText
+
+// The steps and the sentences of a version's way to its clusters.
+extension CopyTracer {
+  func report(_ story: SystemStory, _ query: TraceQuery) -> TraceReport {
+    let (plan, dueAt) = (story.plan, dueAt ?? .zero)
+    let arrivals = Arrivals(
+      routes.indices.filter { routes[$0].isExpected }.map {
+        (ClusterID($0), routes[$0].copy.map { $0.committed - dueAt })
+      },
+      wanted: query.group, plan)
+    var report = story.report(
+      on: .object, in: source, lanes: lanes(for: arrivals, story),
+      steps: steps(to: arrivals.shown.map(\.cluster), story),
+      from: write?.proposedAt ?? dueAt)
+    let opening = write.map {
+      "Version \(version) of \(run.title(of: key))\($0.isDeletion ? ", its deletion," : "") is "
+        + "committed in \(plan.shortName(of: source)) within \((dueAt - $0.proposedAt).plainText)."
+    }
+    let reached =
+      arrivals.reached.isEmpty
+      ? nil : "From then, it is synchronized to \(arrivals.reached.listed)."
+    let focus = arrivals.shown.first { $0.cluster.number == query.group } ?? arrivals.shown.last
+    report.conclusion = [
+      opening ?? "The hub places \(run.title(of: key)) in another cluster.", reached,
+      arrivals.missing.map { "It has not reached \($0) when the run ends." },
+      focus.flatMap { delay(to: $0.cluster, story) ?? parts(to: $0.cluster, plan) },
+    ].compactMap(\.self)
+    report.details +=
+      [
+        "object": .string(run.name(of: key)), "version": .number(version),
+        "committed": .number(dueAt.nanoseconds),
+      ] + arrivals.json
+    return report
+  }
+
+  /// Returns the clusters through which the version gets to `cluster`, which is the last of them.
+  private func path(to cluster: ClusterID) -> [ClusterID] {
+    var path = [cluster]
+    while let sender = routes[path[0].number].delivery?.sender
+      ?? routes[path[0].number].lost?.sender,
+      sender != source, !path.contains(sender)
+    { path.insert(sender, at: 0) }
+    return path
+  }
+
+  func lanes(for arrivals: Arrivals, _ story: SystemStory) -> [Diagram.Lane] {
+    let shown = [source] + arrivals.shown.map(\.cluster)
+    let centerRole = story.plan.federation?.strategy == .broker ? "broker" : "hub"
+    return ([source] + shown.dropFirst().flatMap(path)).distinct.map { cluster in
+      let role =
+        cluster == center
+        ? centerRole : shown.contains(cluster) ? arrivals.role(of: cluster) : "relay"
+      return story.lane(
+        of: cluster, role: role,
+        rank: cluster == source || cluster == shown.last ? 0 : shown.contains(cluster) ? 1 : 2)
+    }
+  }
+
+  /// Returns the steps from the write until each of `clusters` has committed its copy.
+  func steps(to clusters: [ClusterID], _ story: SystemStory) -> [Diagram.Step] {
+    guard let dueAt else { return [] }
+    let home = Diagram.Shape.event(source.number)
+    var steps: [Diagram.Step] = []
+    if let write {
+      let content = write.endpoints.map { ", with \(counted($0, "endpoint"))" } ?? ""
+      steps.append(
+        .init("propose", "version \(version) enters the Raft log", home, at: write.proposedAt))
+      steps.append(
+        .init("commit", "committed\(content)", home, since: write.proposedAt, at: dueAt).asAwaited)
+    }
+    if let scheduledAt, routes.contains(where: { $0.orderedAt ?? .zero >= scheduledAt }) {
+      steps.append(.init("schedule", "clusters are chosen", home, at: scheduledAt))
+    }
+    return steps
+      + clusters.flatMap(path).distinct.filter { routes[$0.number].isExpected }.flatMap {
+        self.steps(ofLastHopTo: $0, dueAt: dueAt, story)
+      }
+  }
+
+  private func steps(ofLastHopTo cluster: ClusterID, dueAt: SimTime, _ story: SystemStory)
+    -> [Diagram.Step]
+  {
+    let (route, here) = (routes[cluster.number], Diagram.Shape.event(cluster.number))
+    var steps = route.watchEvents.map {
+      Diagram.Step("watchState", $0.text, here, at: $0.time).asSupporting
+    }
+    if let time = route.orderedAt, time <= route.copy?.committed ?? time {
+      steps.append(
+        .init(
+          "work", "Work for \(story.plan.shortName(of: cluster))", .event(source.number), at: time))
+    }
+    if let lost = route.lost, lost.sent <= route.delivery?.sent ?? lost.sent {
+      let name = lost.carrier.rawValue
+      steps.append(
+        .init(name, name, .lost(from: lost.sender.number, to: cluster.number), at: lost.sent).asHarm
+      )
+    }
+    for wait in notableWaits(of: route) where wait.total >= .seconds(1) {
+      let text = "held up \(wait.total.plainText) by \(story.account.words(for: wait.cause).plain)"
+      steps.append(
+        .init("wait", text, here, since: wait.end - wait.total, at: wait.end).asSupporting)
+    }
+    if let message = route.delivery {
+      let (name, shape) = (
+        message.carrier.rawValue,
+        Diagram.Shape.message(from: message.sender.number, to: cluster.number)
+      )
+      steps.append(.init(name, name, shape, since: message.sent, at: message.arrival).asAwaited)
+    }
+    guard let copy = route.copy else {
+      return steps + [.init("missing", "the run ends without a copy", here, at: story.end).asHarm]
+    }
+    let noun =
+      copy.version > version
+      ? "the newer version \(copy.version)" : write?.isDeletion == true ? "deletion" : "copy"
+    return steps + [
+      .init(
+        "copy", "\(noun) is committed", here, since: max(dueAt, copy.proposed), at: copy.committed
+      ).asAwaited
+    ]
+  }
+
+  /// Returns the waits that take a tenth of the lag, and that more than one sample has found.
+  private func notableWaits(of route: Route) -> [(
+    cause: LagCause, total: SimDuration, end: SimTime
+  )] {
+    let least = max(
+      .milliseconds(200), route.waits.all.reduce(SimDuration.zero) { $0 + $1.total } / 10)
+    return route.waits.all.filter { $0.cause != .transit && $0.total >= least }
+  }
+
+  /// Returns the sentence on what has held up the copy for `cluster`; nil if nothing has.
+  func delay(to cluster: ClusterID, _ story: SystemStory) -> String? {
+    let waits = notableWaits(of: routes[cluster.number]).map {
+      "\($0.total.plainText) by \(story.account.words(for: $0.cause).detailed)"
+    }
+    guard !waits.isEmpty, routes[cluster.number].isExpected else { return nil }
+    return
+      "The copy for \(story.plan.shortName(of: cluster)) is held up "
+      + waits.joined(separator: ", and ") + "."
+  }
+
+  /// Returns the sentence that divides the lag of `cluster`; nil if no message has brought a copy.
+  func parts(to cluster: ClusterID, _ plan: Plan) -> String? {
+    let hops = path(to: cluster).compactMap { hop in
+      routes[hop.number].delivery.flatMap { message in
+        routes[hop.number].copy.map { (message: message, copy: $0) }
+      }
+    }
+    guard let dueAt, let first = hops.first, let end = routes[cluster.number].copy?.committed else {
+      return nil
+    }
+    var parts: [(time: SimDuration, text: String)] = [
+      (
+        first.message.sent - dueAt,
+        routes[cluster.number].orderedAt == nil ? "waiting to be sent" : "in the hub"
+      ),
+      (hops.reduce(.zero) { $0 + ($1.message.arrival - $1.message.sent) }, "in the network"),
+      (hops.reduce(.zero) { $0 + ($1.copy.committed - $1.copy.proposed) }, "in the receiving etcd"),
+    ]
+    parts.append((parts.reduce(end - dueAt) { $0 - $1.time }, "in the receiving agent"))
+    let notable = parts.filter { $0.time * 20 >= end - dueAt }.map {
+      "\($0.time.plainText) \($0.text)"
+    }
+    return "On its way to \(plan.shortName(of: cluster)), it spends \(notable.listed)."
+  }
+}
