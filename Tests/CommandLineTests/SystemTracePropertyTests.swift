@@ -82,7 +82,9 @@ final class SystemTracePropertyTests: XCTestCase {
 
   func testAnOutageEndsWithTheDowntimeOfTheScorecard() throws {
     _ = try Programs.release()
-    let rows: [ScoreRow] = [.callDowntime, .apiDowntime, .podsMissingFor, .deployBlocked]
+    let rows: [ScoreRow] = [
+      .callDowntime, .apiDowntime, .podsMissingFor, .deployBlocked, .deployPartlyBlocked,
+    ]
     var harms = 0
     try forEverySeed(count: LongRun.choose(quick: 1, sample: 15, long: 250)) { draws in
       let design = draws.oneIn(2) ? RandomDesign(&draws) : RandomDesign(application: &draws)

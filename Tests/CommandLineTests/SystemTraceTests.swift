@@ -29,6 +29,21 @@ final class SystemTraceTests: XCTestCase {
     }
   }
 
+  func testAHubWithoutAnotherClusterIsNotBlamedForItsToleration() throws {
+    let scenario = """
+      duration: 90s
+      regions: [us-east-1, eu-west-1]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: hubPush, hub: us-east-1, evictAfter: 1s,
+                    services: [{ name: shop, replicas: 2 }] }
+      load: [{ from: us-east-1, operation: call, arrivals: { fixed: 5/s } }]
+      faults: [{ at: 5s, kind: regionLoss, region: eu-west-1 }]
+      """
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario, ["--follow", "outage"]))
+    XCTAssertTrue(trace.conclusion.contains("to no other cluster"), trace.conclusion)
+    XCTAssertEqual(trace.steps.last?.text.contains("evictAfter"), false)
+  }
+
   func testManyClustersAreDrawnAsTheFirstATypicalOneAndTheLast() throws {
     let scenario = """
       duration: 8s
@@ -56,6 +71,7 @@ final class SystemTraceTests: XCTestCase {
         "trace scenarios/\(karmada) --follow outage --set evictAfter=1h", "NotReady for long enough"
       ),
       ("trace scenarios/\(database) --follow outage --set promoteAfter=never", "nobody promotes"),
+      ("trace scenarios/\(karmada) --follow outage --set load.ignoreTTL=50%", "first DNS answer"),
       ("trace scenarios/designs/partition-argocd.json", "that Argo CD cannot reach"),
       ("explain scenarios/designs/federated.json", "Flux applies a commit of shop"),
       ("explain builtin:federation --object us-east-1/1", "version 1 is visible here"),

@@ -23,7 +23,7 @@ struct DisruptionLog {
     var end: SimTime?
 
     /// The clause that says that it ends.
-    var ending: String { "the \(fault < 0 ? "step" : "fault") \"\(name)\" ends" }
+    var ending: String
   }
 
   private let plan: Plan
@@ -54,11 +54,20 @@ struct DisruptionLog {
   private mutating func add(
     _ summary: Outcome.FaultSummary, _ fault: Int, _ group: Int?, at time: SimTime
   ) {
+    var ending =
+      "the \(fault < 0 ? "step" : "fault") \"\(outcome.withoutProvider(summary.text))\" ends"
+    if fault >= 0, case .regionLoss(let region) = plan.faults[fault].kind {
+      ending = "\(plan.shortName(ofRegion: region)) is back"
+    } else if summary.kind == .partition,
+      outcome.faults.count(where: { $0.kind == .partition }) == 1
+    {
+      ending = "the partition heals"
+    }
     all.append(
       Disruption(
         clause: outcome.withoutProvider(summary.clause), name: summary.text, fault: fault,
-        group: group, canAffectEtcd: fault < 0 || plan.faults[fault].kind.canAffectEtcd, start: time
-      ))
+        group: group, canAffectEtcd: fault < 0 || plan.faults[fault].kind.canAffectEtcd,
+        start: time, ending: ending))
   }
 
   /// Returns those that can affect the etcd of `cluster`, in the order in which they began.

@@ -40,9 +40,9 @@ struct SystemStory {
   /// Returns a report of `steps` from `origin` on, with the faults that are in force meanwhile.
   func report(
     on subject: TraceSubject, in cluster: ClusterID?, lanes: [Diagram.Lane], steps: [Diagram.Step],
-    from origin: SimTime
+    from origin: SimTime, until end: SimTime? = nil
   ) -> TraceReport {
-    let last = SimTime(nanoseconds: steps.reduce(origin.nanoseconds) { max($0, $1.end) })
+    let last = SimTime(nanoseconds: steps.reduce((end ?? origin).nanoseconds) { max($0, $1.end) })
     var banners: [Diagram.Step] = []
     for fault in disruptions where fault.start <= last && fault.end ?? .distantFuture >= origin {
       if fault.end != origin || fault.start == origin {

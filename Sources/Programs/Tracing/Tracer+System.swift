@@ -68,7 +68,9 @@ extension Tracer {
     guard let change = survey.choice else {
       throw .lacks(
         "change of endpoints"
-          + query.advice("--lose or a fault of the kind \"endpoints\" would make one."))
+          + query.advice(
+            "--lose or a fault of the kind \"endpoints\" would make one. If calls fail for "
+              + "another reason, such as a cut link, '--follow outage' shows why."))
     }
     let run = try makeRun(tracesSystem: true)
     let tracer = ServiceTracer(run, change)
@@ -158,5 +160,7 @@ extension TraceQuery {
     return given.isEmpty
       ? ". " + remedy
       : " that matches \(given.listed). Try it with fewer options."
+        + (group == nil || subject == .outage
+          ? "" : " --group names a cluster that receives the change.")
   }
 }

@@ -94,6 +94,13 @@ package struct ExplainCommand: Subcommand {
         "'\(path)' is a failing trial; '--object', '--seed' and '--set' are for scenarios.")
     }
     if isTrial { return context.handOver() }
+    return try follow(in: source, context)
+  }
+
+  /// Prints the timeline of an object, or under GitOps the trace of a commit.
+  private func follow(in source: ScenarioSource, _ context: CommandContext) throws(CommandFailure)
+    -> ExitCode
+  {
     let plan = try source.plan(overrides: overrides, in: context)
     let render = try Tracer.run(plan, from: source, seed: seed ?? 1, context) {
       tracer throws(TraceError) -> (ReportOptions) -> String in

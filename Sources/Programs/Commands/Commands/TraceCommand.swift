@@ -145,12 +145,13 @@ package struct TraceCommand: Subcommand {
       do throws(TraceError) {
         return try tracer.trace(query)
       } catch {
-        guard chosenSubject == nil, case .lacks = error else { throw error }
+        guard chosenSubject == nil, query.group == nil, query.region == nil, case .lacks = error
+        else { throw error }
         query.subject = .write
         guard var write = try? tracer.trace(query) else {
           throw context.interrupt.isRaised() ? .interrupted : error
         }
-        write.notes.append("No change travels between the clusters, so this is a write.")
+        write.notes.append("The run has no such change between clusters, so this is a write.")
         return write
       }
     }

@@ -101,11 +101,14 @@ final class CommitTracer {
       steps: [first] + shown.flatMap { steps(of: $0, since: commit.time, story) }, from: commit.time
     )
     let focus = shown.first { $0.cluster.number == query.group } ?? shown.last
+    // A later wave waits for whatever holds up an earlier one.
+    let blocked = focus?.waits.all.isEmpty == true ? routes.first { !$0.waits.all.isEmpty } : nil
     let ends = routes.compactMap { $0.stageTimes[.complete] }
     report.conclusion = [
       arrivals.reached.isEmpty
         ? nil : "\(tool) applies a commit of \(commit.deployment) in \(arrivals.reached.listed).",
       arrivals.missing.map { "The commit has not reached \($0) when the run ends." },
+      blocked.flatMap { delay(of: $0, since: commit.time, story) },
       focus.flatMap { delay(of: $0, since: commit.time, story) },
       ends.count == routes.count
         ? ends.max().map { "The last rollout is complete after \(($0 - commit.time).plainText)." }
@@ -126,17 +129,18 @@ final class CommitTracer {
     let (name, times) = (plan.shortName(of: route.cluster), route.stageTimes)
     let applying: Diagram.Shape =
       lane == controller ? .event(lane) : .message(from: controller, to: lane)
+    let fetch = manager == nil ? "fetch" : "fetch for \(name)"
     let ending = times[.applied] == nil ? "without the commit" : "before the new pods are ready"
     let all: [Diagram.Step?] = [
       route.releasedAt.flatMap {
         $0 > start ? .init("promote", "promoted to \(name)", .event(Self.gitLane), at: $0) : nil
       },
       route.failedFetch.map {
-        .init("fetch", "fetch", .lost(from: controller, to: Self.gitLane), at: $0).asHarm
+        .init("fetch", fetch, .lost(from: controller, to: Self.gitLane), at: $0).asHarm
       },
       times[.fetched].map {
         .init(
-          "fetch", "fetch", .message(from: Self.gitLane, to: controller), since: route.fetchStart,
+          "fetch", fetch, .message(from: Self.gitLane, to: controller), since: route.fetchStart,
           at: $0
         ).asAwaited
       },

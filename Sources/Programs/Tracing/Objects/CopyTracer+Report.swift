@@ -105,9 +105,11 @@ extension CopyTracer {
       )
     }
     for wait in notableWaits(of: route) where wait.total >= .seconds(1) {
-      let text = "held up \(wait.total.plainText) by \(story.account.words(for: wait.cause).plain)"
+      let text =
+        "\(story.plan.shortName(of: cluster)) was held up \(wait.total.plainText) by "
+        + story.account.words(for: wait.cause).plain
       steps.append(
-        .init("wait", text, here, since: wait.end - wait.total, at: wait.end).asSupporting)
+        .init("wait", text, .banner, at: wait.end).asSupporting)
     }
     if let message = route.delivery {
       let (name, shape) = (
@@ -129,12 +131,12 @@ extension CopyTracer {
     ]
   }
 
-  /// Returns the waits that take a tenth of the lag, and that more than one sample has found.
+  /// Returns the waits that take a twentieth of the lag, and that more than one sample has found.
   private func notableWaits(of route: Route) -> [(
     cause: LagCause, total: SimDuration, end: SimTime
   )] {
     let least = max(
-      .milliseconds(200), route.waits.all.reduce(SimDuration.zero) { $0 + $1.total } / 10)
+      .milliseconds(200), route.waits.all.reduce(SimDuration.zero) { $0 + $1.total } / 20)
     return route.waits.all.filter { $0.cause != .transit && $0.total >= least }
   }
 
@@ -165,7 +167,10 @@ extension CopyTracer {
         routes[cluster.number].orderedAt == nil ? "waiting to be sent" : "in the hub"
       ),
       (hops.reduce(.zero) { $0 + ($1.message.arrival - $1.message.sent) }, "in the network"),
-      (hops.reduce(.zero) { $0 + ($1.copy.committed - $1.copy.proposed) }, "in the receiving etcd"),
+      (
+        hops.reduce(.zero) { $0 + ($1.copy.committed - $1.copy.proposed) },
+        "in the Raft commit of the copy"
+      ),
     ]
     parts.append((parts.reduce(end - dueAt) { $0 - $1.time }, "in the receiving agent"))
     let notable = parts.filter { $0.time * 20 >= end - dueAt }.map {

@@ -53,21 +53,28 @@ extension OutageTracer {
         + "\(failure.count == 1 ? "fails" : "fail") because of \(cause)"
       return .init("callsFail", text, Self.clientLane, at: period.lowerBound).asHarm
     }
+    let origin = badRollout.map { time, name -> [Diagram.Step] in
+      let text = "the rollout \"\(name)\" has brought a bad version for \((start - time).plainText)"
+      return [.init("rollout", text, .event(OutageLog.Layer.kubernetes.rawValue), at: start).asHarm]
+    }
     var report = story.report(
       on: .outage, in: query.group.map { ClusterID($0) },
       lanes: OutageLog.Layer.allCases.map {
         .init(id: $0.rawValue, name: $0.name, role: "", rank: 0)
       },
-      steps: events + calls + harms.reversed().flatMap { steps(of: $0, story) }, from: start)
+      steps: (origin ?? []) + events + calls + harms.reversed().flatMap { steps(of: $0, story) },
+      from: start, until: last)
     report.diagram.isStory = true
     let place = query.region.map { " in \(plan.shortName(ofRegion: $0))" } ?? ""
+    let repeats = harms.prefix(1).map(\.periods.count).filter { $0 > 1 }.map {
+      "That is the total of \($0) outages in the whole run."
+    }
     let calm = "No user or client that remains has downtime\(place)."
     report.conclusion =
-      [harms.first?.sentence ?? calm] + story.account.losses + missingFailovers(harms, story)
+      [harms.first?.sentence ?? calm] + repeats + story.account.losses
+      + missingFailovers(harms, story)
     report.notes = (harms.isEmpty ? [] : story.account.stages) + report.notes
-    if harms.contains(where: { $0.periods.count > 1 }) {
-      report.notes.append("The totals are those of the whole run.")
-    }
+
     let figures = harms.map { harm -> JSONNode in
       [
         "row": .string(harm.kind.rawValue), "region": .string(harm.labels[.region]),
@@ -102,8 +109,10 @@ extension OutageTracer {
       return min(
         story.end, SimTime(nanoseconds: period.to + max(0, gaps) / Int64(harm.periods.count)))
     }
-    if harm.kind == .deployBlocked {
-      return lastBlocked.map { min($0 + .seconds(1), story.end) } ?? .zero
+    if [.deployBlocked, .deployPartlyBlocked].contains(harm.kind) {
+      return (lastBlocked[harm.kind] ?? lastBlocked[.deployBlocked]).map {
+        min($0 + .seconds(1), story.end)
+      } ?? story.end
     }
     return harm.metric.flatMap { longest[$0] }.flatMap {
       $0.value >= harm.time / 100 * 98 ? $0.end : nil
@@ -128,6 +137,11 @@ extension OutageTracer {
       case .apiDowntime: ("\(requests) succeed again", "\(requests) still fail")
       case .podsMissingFor: ("the \(pods) are back", "\(pods) are still missing")
       case .deployBlocked: ("deployments work again", "still nothing can be deployed")
+      case .deployPartlyBlocked:
+        (
+          "the blocked clusters and regions can deploy again",
+          "some cluster or region still cannot deploy"
+        )
       }
     let shape =
       [.callDowntime, .apiDowntime].contains(harm.kind)
@@ -172,16 +186,21 @@ extension OutageTracer {
     {
       sentences.append("No workload moves to another cluster, because the hub \(reason).")
     }
-    if harms.contains(where: { $0.kind == .callDowntime }), !log.contains("siteUnhealthy"),
+    if harms.contains(where: { $0.kind == .callDowntime }), !hasUnhealthySite,
       plan.services.contains(where: { $0.globalBalancer != nil })
     {
       sentences.append(
-        "The global balancer moves no users, because no site fails enough of its probes.")
+        "The global balancer moves no users, because no site fails enough of its probes."
+          + (failedCalls.contains { $0.cause == CallFailure.badVersion.rawValue }
+            ? " They see a bad version only with `seesErrors`." : ""))
     }
     let fixed = (plan.federation?.services ?? []).filter { $0.hasVolumes && $0.replicas != nil }
     if log.contains("clusterEvicted"), !fixed.isEmpty {
       sentences.append(
         "The hub moves no workload with volumes: \(fixed.map(\.name).brieflyListed).")
+    } else if log.contains("clusterEvicted"), !log.contains("placed"), !harms.isEmpty {
+      sentences.append(
+        "The hub assigns the evicted workloads to no other cluster (`federation.placement`).")
     }
     return sentences
   }

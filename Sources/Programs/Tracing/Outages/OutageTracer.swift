@@ -23,9 +23,12 @@ final class OutageTracer {
   private(set) var failedCalls: [FailedCalls] = []
   /// The longest value of each metric of missing pods, and when it was measured. Never iterated.
   private(set) var longest: [Metric: (value: Int64, end: SimTime)] = [:]
-  /// The last second in which nothing could be deployed.
-  private(set) var lastBlocked: SimTime?
+  /// The last second that each kind of blocked deployments has counted. Never iterated.
+  private(set) var lastBlocked: [OutageAccount.Harm.Kind: SimTime] = [:]
+  /// The start of the latest rollout of a bad version before the outage, with its name.
+  private(set) var badRollout: (time: SimTime, name: String)?
   private(set) var hasHubBeenDown: Bool = false
+  private(set) var hasUnhealthySite: Bool = false
   let plan: Plan
   let query: TraceQuery
   /// The time from which events are recorded.
@@ -45,6 +48,14 @@ final class OutageTracer {
   private var now: SimTime { run.engine.now }
 
   func consume(_ event: RunEvent) {
+    if case .system(.measured(.rolloutPods, let labels, _)) = event, let name = labels[.load] {
+      let isBad = plan.steps.contains { $0.text == name && $0.rollouts.first?.change.defect != nil }
+      if now <= start, isBad { badRollout = (now, name) }
+      if now > start {
+        log.add(.kubernetes, "rollout", key: name, at: now) { _ in "the rollout \"\(name)\" begins"
+        }
+      }
+    }
     guard now >= start else { return }
     switch event {
     case .leaderChanged(let cluster, let leader?) where isShown(cluster):
@@ -54,6 +65,18 @@ final class OutageTracer {
         "\(run.engine.runtimes[leader].name) leads etcd\(place(cluster))")
     case .leaderChanged(let cluster, nil): checkEtcd(of: cluster)
     case .timeline(let event) where event.fault >= 0: run.engine.groups.indices.forEach(checkEtcd)
+    case .timeline(let event) where event.kind == .preVote:
+      guard
+        let cluster = run.engine.groups.indices.first(where: {
+          plan.groups[$0].name == event.cluster
+        }), isShown(cluster),
+        let leader = run.engine.groups[cluster].reachableLeader,
+        !stranded.contains(where: { run.engine.runtimes[$0].name == event.subject })
+      else { return }
+      let name = run.engine.runtimes[leader].name + place(cluster)
+      log.add(.etcd, "campaign", key: name, at: now) {
+        "\($0.counting("pre-vote challenges", "pre-votes challenge")) the running leader \(name)"
+      }
     case .system(let event):
       recordControlPlane(event)
       recordFederation(event)
@@ -130,13 +153,18 @@ final class OutageTracer {
     (.podsRestartDelay, "podsRestarted", "pod runs again", "pods run again"),
     (.nodesAdded, "nodesAdded", "new node joins", "new nodes join"),
     (.nodesDeleted, "nodesDeleted", "dead Node is deleted", "dead Nodes are deleted"),
-    (.apiRestarts, "apiServerExit", "API server exits", "API servers exit"),
+    (.apiRestarts, "apiServerExit", "exit of an API server", "exits of API servers"),
   ]
 
   private func recordControlPlane(_ event: SystemEvent) {
     switch event {
     case .measured(let metric, let labels, let value) where value > 0:
-      if metric == .deployBlockedBy { lastBlocked = now }
+      if metric == .deployBlockedBy { lastBlocked[.deployBlocked] = now }
+      if metric == .deployPartlyBlockedBy,
+        labels[.kind] != Blocker.clusterLost.rawValue || lastBlocked[.deployBlocked] == now
+      {
+        lastBlocked[.deployPartlyBlocked] = now
+      }
       if metric == .podsStoppedFor
         || metric == .aftermath && labels[.kind] == FaultImpact.lostRun.rawValue,
         value >= longest[metric]?.value ?? 0
@@ -158,8 +186,9 @@ final class OutageTracer {
     case .controlPlane(let blocker, let cluster)
     where isShown(cluster) && blocker != blockers[cluster]:
       let texts: [Blocker?: String] = [
-        .apiServers: "no API server is ready", .manager: "no controller manager leads",
-        .scheduler: "no scheduler leads",
+        .apiServers: "the control plane waits for a ready API server",
+        .manager: "the control plane waits for a controller manager",
+        .scheduler: "the control plane waits for a scheduler",
         .slowDisk: "a slow disk stalls the control plane", nil: "the control plane works again",
       ]
       defer { blockers[cluster] = blocker }
@@ -231,6 +260,8 @@ final class OutageTracer {
     switch event {
     case .siteChecked(let region, let isHealthy, let load, let targets):
       let (site, users) = (plan.shortName(ofRegion: region), plan.loads[load].region)
+      if !isHealthy { hasUnhealthySite = true }
+      guard targets != [users] || region == users else { return }
       let target = targets.map(plan.shortName(ofRegion:)).distinct.brieflyListed
       let whom = "the users in \(plan.shortName(ofRegion: users))"
       let effect =

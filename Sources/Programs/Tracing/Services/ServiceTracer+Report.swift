@@ -92,7 +92,7 @@ extension ServiceTracer {
         .init("discover", change.isLoss ? "lookups drop it" : "lookups return it", here, at: time)
           .asAwaited)
     } else if isUnconcerned(cluster) {
-      let text = importer.listed > 0 ? "lookups stay the same" : "lookups use other endpoints"
+      let text = importer.listed > 0 ? "its lookups stay the same" : "does not use these endpoints"
       steps.append(.init("unchanged", text, here, at: learnedAt(in: cluster) ?? change.time))
     } else if learnedAt(in: cluster) == nil {
       steps.append(
@@ -138,9 +138,11 @@ extension ServiceTracer {
     }
     return all.max { $0.time < $1.time }.map {
       // The sentence before has given these causes.
-      let isExplained =
+      let explained: [Blocker?] =
         change.isOfWholeCluster
-        && [.keptEndpoints, .watchTimeout, .peerProbes].contains(Blocker(rawValue: $0.cause))
+        ? [.keptEndpoints, .watchTimeout, .peerProbes]
+        : [.endpointSync] + (markedAt == nil ? [] : [.grace])
+      let isExplained = explained.contains(Blocker(rawValue: $0.cause))
       let cause = story.account.words(forCause: $0.cause, service: service.name)
       return "Callers in \(story.plan.shortName(of: ClusterID($0.cluster))) \($0.verb) for "
         + ($0.time - change.time).plainText
@@ -160,7 +162,9 @@ extension ServiceTracer {
           ?? (isSlow ? copies.parts(to: cluster, story.plan) : nil)
       }
       let reason =
-        markedAt == nil ? "" : ", because of \(account.words(forCause: Blocker.grace.rawValue))"
+        markedAt == nil
+        ? (wasLeaderless ? ", because its etcd has no leader" : "")
+        : ", because of \(account.words(forCause: Blocker.grace.rawValue))"
       return "Its own cluster does not publish it for \(wait.plainText)\(reason)."
         + (copies.delay(to: cluster, story).map { " " + $0 } ?? "")
     }
@@ -183,7 +187,7 @@ extension ServiceTracer {
     let rule = "A cluster drops such endpoints only when its "
     return
       (hasProbes
-      ? rule + "health probes have failed"
+      ? rule + "health probes have failed (`federation.peerHealth`)"
       : account.words(rule + "watch has timed out", with: .streamDeadAfter)) + "."
   }
 }

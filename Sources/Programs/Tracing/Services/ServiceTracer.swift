@@ -28,6 +28,8 @@ final class ServiceTracer {
   private(set) var importers: [Importer]
   /// The time at which the exporter marked a node NotReady, if it published the change only then.
   private(set) var markedAt: SimTime?
+  /// Whether the exporter's etcd had no leader while the change was not published.
+  private(set) var wasLeaderless: Bool = false
   private let run: TracedRun
 
   init(_ run: TracedRun, _ change: ServiceSurvey.Change) {
@@ -84,7 +86,11 @@ final class ServiceTracer {
       if labels[.cluster] == run.engine.name(of: change.cluster) { markedAt = now }
     case .watch(_, _, let cluster), .judged(_, _, let cluster), .object(.copied, let cluster):
       update(cluster)
-    case .sampled: run.engine.groups.indices.forEach(update)
+    case .sampled:
+      if copies.dueAt == nil, run.engine.groups[change.cluster].reachableLeader == nil {
+        wasLeaderless = true
+      }
+      run.engine.groups.indices.forEach(update)
     default: break
     }
   }

@@ -5,7 +5,9 @@ import FedsimScorecards
 package struct OutageAccount {
   /// One figure of downtime, in nanoseconds.
   package struct Harm {
-    package enum Kind: String { case callDowntime, apiDowntime, podsMissingFor, deployBlocked }
+    package enum Kind: String {
+      case callDowntime, apiDowntime, podsMissingFor, deployBlocked, deployPartlyBlocked
+    }
 
     package let kind: Kind
     package let metric: Metric?
@@ -26,7 +28,7 @@ package struct OutageAccount {
 
   /// The harms, the most severe first.
   package private(set) var harms: [Harm] = []
-  /// The sentences on lost data.
+  /// The sentences on lost data, and without an outage that on a long replication lag.
   package let losses: [String]
   /// The stages of the downtime of etcd's clients; empty unless there are several.
   package let stages: [String]
@@ -38,7 +40,10 @@ package struct OutageAccount {
     let causes = MeasuredCauses(outcome, card)
     let statement = Statement(causes: causes, provider: outcome.regions.commonProvider)
     self.causes = causes
-    losses = [ScoreRow.dataLoss, .lostWrites].filter(card.showsHarm).map {
+    let hasOutage = card.harms.contains { Harm.Kind(rawValue: $0.rawValue) != nil }
+    losses = ([ScoreRow.dataLoss, .lostWrites] + (hasOutage ? [] : [.lagLongest])).filter(
+      card.showsHarm
+    ).map {
       VerdictLine($0, statement.claims(about: $0)[0]).brief
     }
     stages = causes.allBreakdowns.filter {

@@ -151,7 +151,10 @@ struct PageDiagram {
   private func mark(of step: Diagram.Step) -> Markup {
     let (end, columns) = (end(of: step), step.shape.lanes.map(x))
     let start = (x: columns.first ?? 84, y: y(step.start))
-    var parts = [Markup("title", diagram.text(of: step)), line(start, end, "shaft")]
+    var parts = [
+      Markup("title", Self.caption(of: step, in: diagram).joined(separator: " ")),
+      line(start, end, "shaft"),
+    ]
     switch step.shape {
     case .banner: break
     case .event where !step.isHarm:

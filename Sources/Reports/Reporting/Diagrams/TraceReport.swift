@@ -28,7 +28,7 @@ package struct TraceReport: Reportable {
 
   package func report(in frame: ReportFrame) -> Report {
     let unit = frame.options.timeUnit
-    let lead = ReportBlock.paragraph(conclusion.joined(separator: " "), isLiteral: true)
+    let lead = ReportBlock.paragraph(conclusion.joined(separator: " "))
     func cover() -> PageCover {
       let picture = PageDiagram(diagram, unit: unit)
       let key =

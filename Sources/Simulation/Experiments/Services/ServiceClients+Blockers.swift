@@ -32,6 +32,7 @@ extension ServiceClients {
     {
       found = blocker(of: hop, inCluster: found, context)
     }
+    if call.failure?.cause == .staleDNS, call.client.ignoresTimeToLive { found = .ignoredTTL }
     call.failure?.blocker = found
     reportFailures(behind: call, &context)
   }

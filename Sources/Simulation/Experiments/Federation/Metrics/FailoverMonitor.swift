@@ -146,6 +146,11 @@ struct FailoverMonitor: Sendable {
     stoppedIntervals[copy] = intervals
   }
 
+  /// Returns whether the hub has evicted `cluster`, but has found no other for `service`.
+  func isStranded(_ service: ServiceID, in cluster: ClusterID) -> Bool {
+    evictedAt[cluster] != nil && !targets.contains { $0.service == service }
+  }
+
   /// Returns the failover targets in `cluster` that are new to their service. Returns none to an
   /// evicted `observer`, whose view is delayed by its own outage.
   func newTargets(in cluster: ClusterID, visibleTo observer: ClusterID) -> [Target] {

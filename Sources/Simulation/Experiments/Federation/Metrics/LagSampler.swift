@@ -169,7 +169,8 @@ struct LagSampler: Sendable {
     case .listing where setup.strategy != .snapshotDiff: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
-      return .deadStream
+      // Once the watch has timed out, the silence is that of an attempt to reconnect.
+      return transport.agents[to].hasConnection(to: from) ? .deadStream : .reconnectBackoff
     case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
     }

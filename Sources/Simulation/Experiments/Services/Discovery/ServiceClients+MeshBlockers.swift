@@ -83,6 +83,9 @@ extension ServiceClients {
       service.replicas != nil, !service.hasVolumes,
       let wanted = context.federation?.pods.wanted[ServiceID(hop.service)]
     else { return false }
-    return wanted.indices.contains { wanted[$0] > 0 && isLost($0.number, for: hop.source, context) }
+    return wanted.indices.contains {
+      wanted[$0] > 0 && isLost($0.number, for: hop.source, context)
+        && context.federation?.failover.isStranded(ServiceID(hop.service), in: $0) != true
+    }
   }
 }
