@@ -22,8 +22,7 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   private func answer(_ options: String, in folder: String) throws -> String {
-    let plan = try document("plan \(options) --keep runs --save plan", in: folder)
-    return try XCTUnwrap(plan["answer"] as? [String]).joined(separator: " ")
+    try PrintedPlan(options, in: folder).verdict
   }
 
   func testAManagedDatabaseGetsTwoClustersAndAPromotionThatMayBeAsLateAsItSays() throws {
@@ -32,15 +31,32 @@ final class KubernetesPlanTests: XCTestCase {
         "--users us-east-2,us-west-2 --nodes 6 --control-plane managed --database managed --rto 5m "
         + "--rpo 1m --seeds 1"
       let verdict = try answer(request, in: folder)
-      for words in ["Federate: ", "--rto 5m with 12", "--max-data-loss 1m with 1 s", "strands"] {
+      for words in ["Federate: ", "within the RTO of 5 min", "up to 1 s of writes", "split brain"] {
         XCTAssertTrue(verdict.contains(words), verdict)
       }
-      let latest = try XCTUnwrap(verdict.firstMatch(of: /comes within (\d+) (s|min)/)).output
+      let latest = try XCTUnwrap(verdict.firstMatch(of: /the RTO allows (\d+) (s|min)/)).output
       let time = "\(latest.1)\(latest.2.prefix(1))"
       let late = try Programs.release().run(
         "fedsim run plan/flux/lose-us-east-2.json --set services.1.promoteAfter=\(time)", in: folder
       )
       XCTAssertEqual(late.status, 0, late.output)
+      let lossless = try PrintedPlan(request + " --rpo 0", in: folder)
+      XCTAssertNil(lossless.winner)
+      XCTAssertTrue(lossless.verdict.contains("--database quorum"), lossless.verdict)
+    }
+  }
+
+  func testAPromotionOrARoutingThatWouldMeetTheRTOIsNamed() throws {
+    try withFolder { folder in
+      let small = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
+      let late = try answer(
+        "\(small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
+      XCTAssertTrue(late.contains("flux would pass with a promotion within 90 s"), late)
+      let routed = try PrintedPlan("\(small) --survive zone --rto 40s", in: folder)
+      XCTAssertEqual(routed.winner, "one-region")
+      for words in ["`routing: local`", "no database"] {
+        XCTAssertTrue(routed.verdict.contains(words), routed.verdict)
+      }
     }
   }
 
@@ -65,7 +81,7 @@ final class KubernetesPlanTests: XCTestCase {
     try withFolder { folder in
       let request =
         "--users eu-west-1 --nodes 6 --seeds 1 --control-plane managed --price-per-node 100 "
-        + "--price-per-cluster 10 --price-per-gb 0 --price-per-zone-gb 0"
+        + "--outage 8m --price-per-cluster 10 --price-per-gb 0 --price-per-zone-gb 0"
       let all = try designs(request, in: folder)
       // Six nodes in each of two regions, or three in a standby. A managed hub has three, and a
       // stretched control plane has three machines.
@@ -77,17 +93,16 @@ final class KubernetesPlanTests: XCTestCase {
           all.first { $0["name"] as? String == name }?["usdPerMonth"] as? Double, cost, name)
       }
       XCTAssertEqual(all[0]["name"] as? String, "flux")
-      let loose = try designs("\(request) --rto 4h", in: folder)
-      XCTAssertEqual(loose[0]["name"] as? String, "standby")
-      for design in all + loose where design["complete"] as? Bool != true {
-        XCTAssertEqual(design["survives"] as? Bool, false)
-        XCTAssertEqual(design["meetsRequirements"] as? Bool, false)
+      XCTAssertEqual(try PrintedPlan("\(request) --rto 4h", in: folder).winner, "standby")
+      for design in all {
+        let fails = design["name"] as? String == "one-region"
+        XCTAssertEqual(design["survives"] as? Bool, !fails)
+        XCTAssertEqual(design["meetsRequirements"] as? Bool, !fails)
+        XCTAssertEqual(design["complete"] as? Bool, !fails)
       }
-      let refusal = try document(
-        "plan \(request) --budget 700 --keep runs --save plan", in: folder)["answer"]
+      let refusal = try answer("\(request) --budget 700", in: folder)
       XCTAssertTrue(
-        "\(refusal ?? "")".contains("(standby) passes if you raise --budget from 700 to 920"),
-        "\(refusal ?? "")")
+        refusal.contains("standby passes if you raise --budget from 700 to 920"), refusal)
     }
   }
 

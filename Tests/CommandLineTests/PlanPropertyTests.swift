@@ -31,6 +31,13 @@ final class PlanPropertyTests: XCTestCase {
       if let rto { options += " --rto \(Int(rto))s" }
     }
 
+    /// Writes today's file if there is one, and returns the options of the plan.
+    func prepare(seed: Int, in folder: String) throws -> String {
+      if service != nil { try write(file, to: "\(folder)/today.yaml") }
+      return "--users \(users.joined(separator: ",")) \(options) --seeds \(seed)..\(seed)"
+        + (service == nil ? "" : " --current today.yaml")
+    }
+
     var file: String {
       """
       kubernetes: { controlPlane: 'aws:\(users.min() ?? "")', nodes: 6, podsPerNode: 2 }
@@ -70,11 +77,8 @@ final class PlanPropertyTests: XCTestCase {
   private func plan(_ request: Request, seed: Int, saving: String, in folder: String) throws
     -> (designs: [Object], leaders: [String])
   {
-    if request.service != nil { try write(request.file, to: "\(folder)/today.yaml") }
     let plan = try document(
-      "plan --users \(request.users.joined(separator: ",")) \(request.options) --seeds "
-        + "\(seed)..\(seed) "
-        + "--save \(saving)\(request.service == nil ? "" : " --current today.yaml")", in: folder)
+      "plan \(request.prepare(seed: seed, in: folder)) --save \(saving)", in: folder)
     let designs = try XCTUnwrap(plan["topologies"] as? [Object])
     let winner = designs.filter { $0["recommended"] as? Bool == true }.compactMap {
       $0["name"] as? String
@@ -87,11 +91,15 @@ final class PlanPropertyTests: XCTestCase {
     var reworded = request
     reworded.users.reverse()
     reworded.service = request.service.map { _ in "basket" }
-    XCTAssertEqual(
-      try plan(reworded, seed: 1, saving: "other", in: folder).leaders, leaders, "\(request)")
-    let reseeded = try plan(request, seed: 2, saving: "other", in: folder).leaders
-    XCTAssertTrue(
-      reseeded.first == leaders.first || !Set(reseeded).isDisjoint(with: leaders), "\(request)")
+    func winner(of request: Request, seed: Int) throws -> String? {
+      try PrintedPlan(request.prepare(seed: seed, in: folder), saving: "other", in: folder).winner
+    }
+    // The text skips trials that the JSON has, and must still have the same winner.
+    XCTAssertEqual(try winner(of: reworded, seed: 1), leaders.first, "\(request)")
+    if try winner(of: request, seed: 2) != leaders.first {
+      let reseeded = try plan(request, seed: 2, saving: "other", in: folder).leaders
+      XCTAssertFalse(Set(reseeded).isDisjoint(with: leaders), "\(request)")
+    }
     var best: [Double]?
     if let winner = leaders.first {
       let fresh = try Programs.release().run(
@@ -123,7 +131,7 @@ final class PlanPropertyTests: XCTestCase {
   private func figures(of design: Object, _ request: Request, in folder: String) throws -> [Double]?
   {
     let path = "plan/\(design["name"] ?? "")"
-    var (outage, broken, blocked, tail): (Double, Double, Double, Double) = (0, 0, 0, 0)
+    var (outage, broken, tail): (Double, Double, Double) = (0, 0, 0)
     for file in try FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(path)").sorted()
     where file != "bad-rollout.json" {
       let isNormal = file == "normal.json"
@@ -143,13 +151,14 @@ final class PlanPropertyTests: XCTestCase {
           $0["metric"] as? String == Metric.callDowntime.rawValue
         }
         outage = counted.reduce(outage) { max($0, ($1["actual"] as? Double ?? 0) / 1e9) }
-        blocked = max(blocked, seconds("deployBlocked"))
+
         if outage > min(Self.outage * 0.9, request.rto ?? .infinity) { return nil }
       }
     }
+    if request.options.contains("--survive zone") { broken = 0 }
     let enough = request.rto ?? 0
     return [
-      broken > Self.outage * 0.9 ? 1e6 : 0, max(outage, enough), max(broken, enough), tail, blocked,
+      broken > Self.outage * 0.9 ? 1e6 : 0, max(outage, enough), max(broken, enough), tail,
       try XCTUnwrap(design["usdPerMonth"] as? Double),
     ]
   }

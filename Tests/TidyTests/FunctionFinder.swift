@@ -50,6 +50,8 @@ enum FunctionFinder {
   ) -> Int? {
     var (round, curly) = (0, 0)
     for n in first..<code.count {
+      // An expression such as `.init(...)` is followed by the bracket that encloses it.
+      if round < 0 { return nil }
       if n > first, curly == 0, round == 0, declarations[n] != nil { return nil }
       for byte in n == first ? code[n][column...] : code[n] where byte != 32 && !byte.isWord {
         switch byte {

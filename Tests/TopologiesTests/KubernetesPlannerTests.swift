@@ -53,7 +53,7 @@ final class KubernetesPlannerTests: XCTestCase {
         ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml", overrides: overrides).plan
       var request = KubernetesRequest(base, nodes: 300)
       request.isManaged = isManaged
-      for plan in try KubernetesPlanner(request).plans {
+      for (_, plan) in try normalPlans(request) {
         XCTAssertEqual(
           plan.kubernetes.contains(where: plan.maySkipRenewals), overrides.isEmpty, plan.name)
       }
@@ -65,8 +65,8 @@ final class KubernetesPlannerTests: XCTestCase {
       let users = Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted()
       let survives = draws.pick(PlanningRequest.FailureDomain.allCases)
       let documents = try [false, true].map {
-        try KubernetesPlanner(request(users, survives: survives, isReversed: $0)).plans.map(
-          \.document)
+        try TrialSchedule(request(users, survives: survives, isReversed: $0)).trials.map(
+          \.plan.document)
       }
       XCTAssertEqual(documents[0], documents[1])
     }
@@ -133,7 +133,11 @@ final class KubernetesPlannerTests: XCTestCase {
       XCTAssertEqual(Set(replicas).count, 1, "\(replicas)")
       for plan in full {
         XCTAssertNil(plan.services[0].maxReplicas)
+        let isOffered =
+          request.database == .primary || request.database == .lock && plan.kubernetes.count == 1
+        let isStrict = isStrict && isOffered
         XCTAssertEqual(plan.services[1].isSynchronous, isStrict)
+        XCTAssertFalse(plan.warnings.contains { $0.code == "W215" })
         XCTAssertEqual(
           plan.services[1].regions.count, isStrict || request.database == .quorum ? 3 : 2)
         for cluster in plan.kubernetes where plan.groups[cluster.group].name != DesignWriter.hub {
@@ -208,13 +212,32 @@ final class KubernetesPlannerTests: XCTestCase {
           - { name: one, replicas: 2, replication: primary }
           - { name: two, replicas: 2, replication: lock,
               regions: ['aws:us-west-2', 'aws:us-east-1'] }
-        """, users: [0, 2], survives: .zone)
+        """, users: [0, 2])
     request.limits = [DesignLimit(.dataLoss, 0)]
     let flux = try XCTUnwrap(candidates(request).first { $0.kind == .flux })
-    XCTAssertEqual(flux.sizing.storage.map { $0?.sites.count }, [nil, 3, 3])
+    XCTAssertEqual(flux.sizing.storage.map { $0?.sites.count }, [nil, 3, 2])
     XCTAssertEqual(
       Set(DesignEvent.outages(of: flux, request).flatMap(\.isolated)),
       [Self.sites[0], Self.sites[2]])
+  }
+
+  func testEveryDesignLosesTheSameZonesAndNodesAndKeepsItsLocalStandbys() throws {
+    for survives in [PlanningRequest.FailureDomain.zone, .region] {
+      let request = try request(
+        current: """
+          kubernetes: { controlPlane: 'aws:us-east-1', nodes: 6 }
+          services: [{ name: shop, replicas: 6, dependsOn: db },
+                     { name: db, replicas: 3, replication: primary }]
+          """, users: [0, 2], survives: survives)
+      for (design, (_, plan)) in zip(candidates(request), try normalPlans(request)) {
+        let names = Set(DesignEvent.smallOutages(of: design, in: plan, request).map(\.name))
+        XCTAssertTrue(
+          names.isSuperset(of: ["lose-zone-of-us-east-1", "lose-node-of-shop", "lose-node-of-db"]),
+          "\(names)")
+        XCTAssertEqual(DesignEvent.outages(of: design, request).isEmpty, survives == .zone)
+        XCTAssertEqual(design.sizing[Self.sites[0]]?.replicas[1], 3, "\(design.kind)")
+      }
+    }
   }
 
   func testTodaysHubIsIsolatedLikeAProposedOne() throws {

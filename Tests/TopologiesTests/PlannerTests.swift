@@ -86,6 +86,8 @@ final class PlannerTests: XCTestCase {
         let other = Assessment(scenarios, outcomes: try simulate(scenarios.plans), for: request)
         guard other.failures.isEmpty else { continue }
         let best = try XCTUnwrap(best, "\(topology) meets the requirements")
+        XCTAssertTrue(best.topology.isProduct || !topology.isProduct, "\(topology) can be built")
+        guard topology.isProduct == best.topology.isProduct else { continue }
         XCTAssertFalse(other.dominates(best), "\(topology) beats \(best.topology)")
         XCTAssertLessThan(best.latency, other.latency * 11 / 10 + 2_000_000, "\(topology)")
       }

@@ -42,6 +42,9 @@ public struct ReportOptions: Equatable, Sendable {
   /// For each scenario, the arguments by which another command gets it; empty if they are unknown.
   package var scenarioArguments: [[String]] = []
 
+  /// The command that a plan's page quotes; empty for none.
+  package var commandLine: String = ""
+
   /// Plain ASCII text of 80 columns, with the charts and rows that the report chooses.
   public static let plain: ReportOptions = ReportOptions()
 }

@@ -3,6 +3,7 @@
 /// scenario key declares.
 package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case trafficDistribution = "spec.trafficDistribution"
+  case externalTrafficPolicy = "spec.externalTrafficPolicy"
   case replicas = "spec.replicas"
   case minReplicas = "spec.minReplicas"
   case maxReplicas = "spec.maxReplicas"
@@ -44,7 +45,7 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   /// The release that has the setting, and the place in its source that defines it.
   package var source: (release: String, path: String) {
     switch self {
-    case .trafficDistribution, .nodeSelector, .tolerationSeconds:
+    case .trafficDistribution, .externalTrafficPolicy, .nodeSelector, .tolerationSeconds:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/core/v1/types.go")
     case .replicas: ("Kubernetes 1.35", "staging/src/k8s.io/api/apps/v1/types.go")
     case .minReplicas, .maxReplicas:

@@ -25,6 +25,9 @@ public struct Topology: Equatable, Sendable {
     (self.shape, self.sites, self.learners) = (shape, sites, learners)
   }
 
+  /// Whether an existing product provides it, which none does for federated etcd clusters.
+  public var isProduct: Bool { shape != .federated && shape != .failover }
+
   /// The name of its scenario file without the extension: "stretched-3", "federated-failover".
   public var name: String {
     switch shape {

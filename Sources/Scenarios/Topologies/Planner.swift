@@ -19,7 +19,7 @@ public struct PlanResult: Sendable {
     "Of the layouts that meet every requirement, the one with the lowest mean latency wins (40% "
     + "writes, weighted by users, with a tenth for its slowest outage). "
     + "Ties within 1 ms or a tenth are broken by fewer members, then shorter downtime, less data "
-    + "loss and lower cost."
+    + "loss and lower cost. A layout that no product provides wins only if no other passes."
 
   /// Returns the best of `layouts`, ignoring the requirements. It compares latency, member count,
   /// downtime, data loss and price in that order, and treats small differences as ties.
@@ -134,7 +134,10 @@ public struct Planner: Sendable {
       PlanResult.best(of: group.filter(\.failures.isEmpty))
         ?? (hasWinner ? group.first : group.min { $0.shortfall < $1.shortfall })
     }
-    let winner = PlanResult.best(of: shown.filter(\.failures.isEmpty))?.topology
+    let passing = shown.filter(\.failures.isEmpty)
+    let winner =
+      (PlanResult.best(of: passing.filter(\.topology.isProduct)) ?? PlanResult.best(of: passing))?
+      .topology
     shown.sort {
       ($0.topology == winner ? -1 : $0.failures.count, $0.latency) < (
         $1.topology == winner ? -1 : $1.failures.count, $1.latency

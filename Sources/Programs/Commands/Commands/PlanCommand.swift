@@ -56,6 +56,8 @@ struct PlanCommand: Subcommand {
   private let isDetailed: Bool
   private let pagePath: String?
   private let outputs: OutputPlan
+  /// The command with the options that decide the plan.
+  private let commandLine: String
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     options = try PlanningOptions(parsed)
@@ -68,6 +70,11 @@ struct PlanCommand: Subcommand {
     isDetailed = try parsed.last(Self.chart) ?? false
     outputs = try OutputPlan(parsed, paths: [pagePath], inputs: folder.inputs)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
+    let words = parsed.shellWords(
+      of: PlanningOptions.specs + KubernetesPlanningOptions.specs + [Self.seeds.spec])
+    commandLine =
+      (["fedsim plan"] + words + (parsed.isOn(PlanningOptions.allowWait) ? ["--allow-wait"] : []))
+      .joined(separator: " ")
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
@@ -90,12 +97,16 @@ struct PlanCommand: Subcommand {
       )
     }
     let result: PlanResult
+    var done = 0
     do {
       result = try Planner(request).plan { count, task in
         try WorkerPool(count: count, work: task).run(threads: jobs) { _, _ in true }.values
           .compactMap(\.self)
       } simulate: {
-        try simulate($0, seeds: seeds ?? SeedRange(1, 4), in: context)
+        let runs = SimulationRuns($0, seeds: (seeds ?? SeedRange(1, 4)).seeds)
+        let results = try simulate(
+          runs, done == 0 ? "first layouts" : "further layouts", after: &done, in: context)
+        return zip($0, results).map(context.simulator.outcome)
       }
     } catch let failure as CommandFailure {
       throw failure
@@ -112,21 +123,27 @@ struct PlanCommand: Subcommand {
   private func planKubernetes(_ request: KubernetesRequest, in context: CommandContext)
     throws(CommandFailure) -> ExitCode
   {
-    var planner: KubernetesPlanner
-    do { planner = try KubernetesPlanner(request) } catch {
-      throw CommandFailure(.badInput, error.message)
-    }
     let seeds = seeds ?? SeedRange(1, 3)
-    if context.isShard { _ = try simulate(planner.possiblePlans, seeds: seeds, in: context) }
-    noteEstimate(for: planner.plans, seedCount: 1, in: context)
-    let ranking = try planner.ranking(
-      seeds: seeds.seeds,
-      simulate: { work throws(CommandFailure) in
+    var planner: KubernetesPlanner<CommandFailure>
+    var done = 0
+    do throws(PlanningError) {
+      planner = try KubernetesPlanner(
+        request, seeds: seeds.seeds, outcome: context.simulator.outcome
+      ) { stage, work throws(CommandFailure) in
         let runs = SimulationRuns(work.map(\.plan)) { plan in
           work.first { $0.plan.name == plan.name }?.seeds ?? []
         }
-        return try simulate(runs, in: context)
-      }, outcome: context.simulator.outcome)
+        return try simulate(runs, stage.rawValue, after: &done, in: context)
+      }
+    } catch {
+      throw CommandFailure(.badInput, error.message)
+    }
+    if context.isShard {
+      _ = try simulate(
+        SimulationRuns(planner.possiblePlans, seeds: seeds.seeds), "this shard", after: &done,
+        in: context)
+    }
+    let ranking = try planner.ranking(finishesAll: [.json, .csv].contains(context.options.format))
     let files: [PlanFolder.File] = ranking.designs.flatMap { $0.trials.map(\.trial) + $0.skipped }
       .map {
         ($0.plan.name, $0.plan.document)
@@ -137,7 +154,7 @@ struct PlanCommand: Subcommand {
         "fedsim run --seeds \(seeds.text)",
         files: ["\(path)/\(ranking.designs[0].kind.rawValue)"])
       return
-        "\nRerun with '--chart why' for settings and assumptions. To repeat A's trials:\n  "
+        "\nRerun with '--chart why' for settings and assumptions. To repeat the trials:\n  "
         + "\(command)\n"
     }
     return ranking.recommended == nil ? .expectationFailed : .done
@@ -148,7 +165,9 @@ struct PlanCommand: Subcommand {
   private func publish(
     _ report: any Exportable, in context: CommandContext, save: () throws(CommandFailure) -> String
   ) throws(CommandFailure) {
-    try report.writePage(to: pagePath, context.reportOptions(isFile: true))
+    var page = context.reportOptions(isFile: true)
+    page.commandLine = commandLine
+    try report.writePage(to: pagePath, page)
     let next = try save()
     try context.publish { format, isFile in
       var options = context.reportOptions(isFile: isFile)
@@ -171,28 +190,13 @@ struct PlanCommand: Subcommand {
     }
   }
 
-  private func simulate(_ plans: [Plan], seeds: SeedRange, in context: CommandContext)
-    throws(CommandFailure)
-    -> [Outcome]
-  {
-    noteEstimate(for: plans, seedCount: seeds.seeds.count, in: context)
-    let results = try simulate(SimulationRuns(plans, seeds: seeds.seeds), in: context)
-    return zip(plans, results).map(context.simulator.outcome)
-  }
-
-  private func noteEstimate(for plans: [Plan], seedCount: Int, in context: CommandContext) {
-    var estimate = RunEstimate()
-    for plan in plans { estimate.add(plan, runs: seedCount) }
-    guard let time = estimate.durationText(threads: jobs) else { return }
-    context.note(
-      "this will take \(time)\(context.cache.isEnabled ? " unless its runs are kept" : ""); "
-        + "lower --rate or use fewer --seeds to speed it up")
-  }
-
-  private func simulate(_ runs: SimulationRuns, in context: CommandContext) throws(CommandFailure)
-    -> [[SeedResult]]
-  {
-    let (results, _) = try runs.simulate(label: "plan", noun: "runs", threads: jobs, in: context)
+  /// Simulates the runs of one `stage`, and adds them to those that are `done`.
+  private func simulate(
+    _ runs: SimulationRuns, _ stage: String, after done: inout Int, in context: CommandContext
+  ) throws(CommandFailure) -> [[SeedResult]] {
+    let (results, _) = try runs.simulate(
+      label: "plan", noun: "trials", stage: (stage, done), threads: jobs, in: context)
+    done += runs.runs.count
     try context.stopIfShard()
     guard runs.unfinishedCount(results) == 0 else {
       throw CommandFailure(

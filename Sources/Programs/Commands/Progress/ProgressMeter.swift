@@ -10,7 +10,12 @@ package struct ProgressMeter: Sendable {
   /// At most ten times a second.
   package static let interval = 0.1
 
+  /// One of an unknown number of batches, with the number of things that were done before it.
+  package typealias Stage = (name: String, earlier: Int)
+
   package var label: String
+  /// With a stage, the meter shows neither a share nor the time that is left.
+  package var stage: Stage?
   /// The things that are counted: "seeds", "runs" or "evaluations".
   package let noun: String
   package let style: ProgressStyle
@@ -35,7 +40,10 @@ package struct ProgressMeter: Sendable {
   }
 
   private func count(_ state: ProgressState) -> String {
-    "\(terminalSafe(label))  \(state.finished)/\(state.total) \(noun)"
+    if let stage {
+      return "\(terminalSafe(label)): \(stage.name), \(stage.earlier + state.finished) \(noun) done"
+    }
+    return "\(terminalSafe(label))  \(state.finished)/\(state.total) \(noun)"
   }
 
   /// Returns the text to write to standard error now; `elapsed` is in seconds since the start.
@@ -79,15 +87,17 @@ package struct ProgressMeter: Sendable {
   }
 
   private mutating func plainLines(_ state: ProgressState) -> String {
-    let quarter = Int(state.share * 4)
+    let quarter = stage == nil ? Int(state.share * 4) : state.finished * 4 / max(1, state.total)
     guard quarter > lastQuarter else { return "" }
     lastQuarter = quarter
+    if stage != nil { return quarter > 0 ? count(state) + "\n" : "" }
     return "\(count(state))  \(quarter * 25)%\n"
   }
 
   /// One line of one column less than the terminal has, so that it never wraps. Where it is narrow,
   /// the time that is left stays longest.
   package func line(_ state: ProgressState, elapsed: Double) -> String {
+    if stage != nil { return String(count(state).prefix(max(width - 1, 1))) }
     let filled = Int(state.share * 12)
     let bar = String(repeating: "#", count: filled) + String(repeating: ".", count: 12 - filled)
     var rest = "  \(Int(state.share * 100))%"
@@ -116,6 +126,8 @@ package struct ProgressMeter: Sendable {
       "finished": .number(state.finished), "label": .string(label),
       "percent": .number(Int(state.share * 100)), "total": .number(state.total),
     ]
-    return line.text(.compact) + "\n"
+    let extra: JSONNode =
+      stage.map { ["stage": .string($0.name), "done": .number($0.earlier + state.finished)] } ?? [:]
+    return (line + extra).text(.compact) + "\n"
   }
 }

@@ -7,11 +7,13 @@ extension SimulationRuns {
   /// Simulates the runs until Ctrl-C, with a progress meter. `pendingLines` returns text to print
   /// between two updates of the meter.
   func simulate(
-    label: String, noun: String, threads: Int, in context: CommandContext,
+    label: String, noun: String, stage: ProgressMeter.Stage? = nil, threads: Int,
+    in context: CommandContext,
     pendingLines: () -> String = { "" },
     isLast: @escaping @Sendable (Plan, SeedResult) -> Bool = { _, _ in false }
   ) throws(CommandFailure) -> (results: [[SeedResult]], isInterrupted: Bool) {
     var meter = ProgressMeter(label: label, noun: noun, in: context)
+    meter.stage = stage
     var last = ProgressState(finished: 0, total: runs.count, share: 0, events: 0)
     context.interrupt.listen()
     // The meter is erased before an error is printed.

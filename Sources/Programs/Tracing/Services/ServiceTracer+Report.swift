@@ -187,7 +187,7 @@ extension ServiceTracer {
     let rule = "A cluster drops such endpoints only when its "
     return
       (hasProbes
-      ? rule + "health probes have failed (`federation.peerHealth`)"
+      ? rule + "health probes have failed (`federation.health`)"
       : account.words(rule + "watch has timed out", with: .streamDeadAfter)) + "."
   }
 }

@@ -12,6 +12,7 @@ extension DesignReport {
       "format": .string(TopologyReport.format), "answer": .strings(summary),
       "topologies": .array(designs.map(encoded)),
       "tool": ResultFile.tool, "rule": .string(DesignRanking.rule),
+      "findings": .strings(verdict.others), "routing": .string(request.routing?.rawValue),
       "assumptions": .strings(assumptions),
       "rival": .string(ranking.rival?.kind.rawValue), "sizing": encodedSizing,
       "etcdFlags": .strings(etcdFlags), "setup": .strings(setupSteps),
@@ -78,12 +79,12 @@ extension DesignReport {
       ]
     }
     let survival: JSONNode = [
-      "name": "survive", "met": .bool(design.survives), "limit": .null, "value": .null,
+      "name": "survive", "met": .bool(!design.staysDown), "limit": .null, "value": .null,
     ]
     let limits = request.limits.map { limit -> JSONNode in
       [
         "name": .string(String(limit.option.dropFirst(2))),
-        "met": .bool(design.isWhole && design.failures([limit]).isEmpty),
+        "met": .bool(design.failures([limit]).isEmpty),
         "limit": .number(limit.value),
         "value": .number(design.card[limit.row] == nil ? nil : design.judgedValue(of: limit.row)),
       ]
@@ -92,13 +93,13 @@ extension DesignReport {
       [
         "lost": .string(result.trial.title),
         "survives": .bool(
-          result.isWhole && result.card[.callDowntime].map { $0.value != nil } ?? true),
+          result.card[.callDowntime].map { $0.value != nil } ?? true),
       ]
         + outage(result.trial, result.outcome)
     }
     let figures: JSONNode = [
       "name": .string(design.kind.rawValue), "title": .string(title(of: design.design)),
-      "recommended": .bool(isRecommended(design)), "survives": .bool(design.survives),
+      "recommended": .bool(isRecommended(design)), "survives": .bool(!design.staysDown),
       "users": .array(users),
       "writesAtRisk": .number(card[.dataLoss]?.value), "syncLag": .number(card[.lagMedian]?.value),
       "longestSyncLag": .number(card[.lagLongest]?.value),
@@ -147,7 +148,7 @@ extension DesignReport {
           csvField(worst.trial.title),
         ]
         + judged.map(text) + [
-          "\(design.survives)", failures.joined(separator: " "), "\(isRecommended(design))",
+          "\(!design.staysDown)", failures.joined(separator: " "), "\(isRecommended(design))",
         ]
       return request.base.users.map { users in
         let times =

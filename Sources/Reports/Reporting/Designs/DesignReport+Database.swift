@@ -7,20 +7,6 @@ import FedsimTopologies
 
 // What the verdict of a plan says about the application's data.
 extension DesignReport {
-  var dataSentences: [String] {
-    guard request.application.hasDatabase else { return [] }
-    let conditional = featured.filter(needsOperatorStandby).filter {
-      !$0.staysDown && $0.card[.dataLoss] != nil
-    }
-    let condition =
-      "The automatic failover of \(conditional.map(letter).listed) needs a standby of the "
-      + "database's "
-      + "operator in another region."
-    return placeSentence + lossSentence + promotionSentences
-      + (conditional.isEmpty ? [] : [condition])
-      + strandedSentence
-  }
-
   /// Returns whether the design relies on an operator that moves the primary to another region.
   func needsOperatorStandby(_ design: DesignAssessment) -> Bool {
     design.design.topology != .independent
@@ -29,43 +15,92 @@ extension DesignReport {
       }
   }
 
-  /// Where the first design has each database that spans regions.
-  private var placeSentence: [String] {
-    guard ranking.recommended != nil else { return [] }
-    return zip(request.application.services, designs[0].design.sizing.storage).compactMap {
-      service, storage in
-      guard service.isDatabase, let sites = storage?.sites, sites.count > 1 else { return nil }
-      return
-        "The \(service.replication == .quorum ? "leader" : "primary") of \(service.name) is in "
-        + "\(names([sites[0]])), with \(sites.count > 2 ? "replicas" : "a replica") in "
-        + "\(names(Array(sites.dropFirst())))."
+  /// Returns what each database has at `site`, such as "db: primary, 1 standby".
+  func databaseRoles(at site: Site, of design: Design) -> [String] {
+    request.application.services.enumerated().compactMap { index, service in
+      guard service.replication != nil, let storage = design.sizing.storage[index],
+        storage.sites.contains(site)
+      else { return nil }
+      let count = max(1, design.sizing[site]?.replicas[index] ?? 0)
+      if service.replication == .quorum { return "\(service.name): \(counted(count, "voter"))" }
+      let primary = "primary" + (count > 1 ? ", \(counted(count - 1, "standby"))" : "")
+      let replicas = counted(count, storage.isSynchronous ? "synchronous replica" : "replica")
+      return "\(service.name): \(site == storage.sites[0] ? primary : replicas)"
     }
   }
 
-  private var lossSentence: [String] {
-    let best = designs[0]
+  /// Where the first design copies the data to, and what it loses; or that there is no database.
+  var dataSentence: [String] {
+    let (best, application) = (designs[0], request.application)
+    guard application.hasDatabase else {
+      return application.services.contains(where: \.isLonePod)
+        ? []
+        : [
+          "The application has no database in this plan; one could change the answer "
+            + (application.isFromFile ? "(`replication`)." : "(--database).")
+        ]
+    }
     guard let loss = best.card[.dataLoss], !best.staysDown else { return [] }
-    let normal = best.trials[0]
+    let storage = zip(application.services, best.design.sizing.storage).filter(\.0.isDatabase)
+      .compactMap(\.1)
+    let remote = storage.flatMap { $0.sites.dropFirst() }.distinct
+    let amount =
+      loss.value.map { $0 == 0 ? "no writes" : "up to \(time($0)) of writes" }
+      ?? "an unknown span of writes"
+    guard !remote.isEmpty else { return ["An outage loses \(amount)."] }
+    let manner = storage.allSatisfy(\.isSynchronous) ? "synchronously " : ""
+    return ["Data is replicated \(manner)to \(names(remote)), and an outage loses \(amount)."]
+  }
+
+  /// The price of synchronous replication, and what an operator's failover needs.
+  var replicationSentences: [String] {
+    let normal = designs[0].trials[0]
     let waits = normal.trial.plan.services.filter(\.isSynchronous).compactMap { service in
       normal.outcome.value(.commitWait, .value, filter: Labels(.service, service.name)).present
         .max()
         .map { "\(time($0)) to each write of \(service.name)" }
     }
-    let amount = loss.value.map { $0 == 0 ? "no writes" : "up to \(time($0)) of writes" }
     return (waits.isEmpty ? [] : ["Synchronous replication adds \(waits.listed)."])
-      + ["In an outage, A loses \(amount ?? "an unknown span of writes")."]
+      + (needsOperatorStandby(designs[0])
+        ? ["The database's operator needs a standby in another region."] : [])
   }
 
-  /// The assumed promotion, and how late it may be.
-  private var promotionSentences: [String] {
-    let users = named.first { $0.trials[0].trial.plan.services.contains { $0.promoteAfter != nil } }
-    guard let design = users,
+  /// Why a design fails the limit on the data loss, if its database cannot be synchronous.
+  var synchronyAdvice: [String] {
+    let kinds = designs.filter { $0.failures(request.limits).contains { $0.row == .dataLoss } }
+      .flatMap {
+        zip(request.application.services, $0.design.sizing.storage).filter {
+          $1?.cannotBeSynchronous == true
+        }.map(\.0.replication)
+      }
+    guard !kinds.isEmpty else { return [] }
+    let limit =
+      kinds.contains(.managed)
+      ? "A managed database replicates asynchronously between regions"
+      : "Patroni replicates asynchronously between clusters"
+    let option =
+      request.application.isFromFile
+      ? "`replication: quorum`, like --database quorum," : "--database quorum"
+    return ["\(limit), but \(option) would lose no writes."]
+  }
+
+  /// The time at which a design would pass that only the assumed promotion fails.
+  var passingPromotion: [String] {
+    guard let (kind, promotion) = ranking.passingPromotion else { return [] }
+    let name = label(of: designs.contains { $0.kind == kind } ? kind : .current).capitalizedFirst
+    return [
+      "\(name) would pass with a promotion within \(time(promotion.nanoseconds)) (--promote-after)."
+    ]
+  }
+
+  /// The promotion that the first design assumes, and how late it may be.
+  var promotionSentence: [String] {
+    let design = designs[0]
+    guard
       let assumed = design.trials[0].trial.plan.services.compactMap(\.promoteAfter).max()?
         .nanoseconds
     else { return [] }
-    let first =
-      "\(letter(of: design)) assumes a rehearsed promotion after \(time(assumed)) (--promote-after)"
-    let published = "published manual failovers took 15 min to 6 h."
+    let first = "It assumes a manual promotion after \(time(assumed))"
     guard assumed < request.outage.nanoseconds else {
       return [first + ", which --outage does not outlast."]
     }
@@ -77,46 +112,29 @@ extension DesignReport {
       $0.trials.filter { $0.trial.kind == .outage && $0.hasPromotion }
         .compactMap { $0.card[.callDowntime]?.bound }.max()
     }
-    guard let rto = request.limit(on: .callDowntime), design.isViable(request.limits),
+    var clause = ""
+    if let rto = request.limit(on: .callDowntime), design.isViable(request.limits),
       let downtime = downtimes.min()
-    else { return ["\(first), but \(published)"] }
-    let latest = design.longestPassing(rto) - max(0, downtime - assumed) - 2_000_000_000
-    let unit: Int64 = latest >= 600_000_000_000 ? 60_000_000_000 : 10_000_000_000
-    return [
-      "\(first), and meets the RTO if that comes within "
-        + "\(time(max(assumed, latest / unit * unit))).",
-      published.capitalizedFirst,
-    ]
+    {
+      let latest = design.longestPassing(rto) - max(0, downtime - assumed) - 2_000_000_000
+      let unit: Int64 = latest >= 600_000_000_000 ? 60_000_000_000 : 10_000_000_000
+      clause =
+        ", and the RTO allows "
+        + (latest / unit * unit > assumed ? time(latest / unit * unit) : "no more")
+    }
+    return ["\(first)\(clause); published failovers took 15 min to 6 h."]
   }
 
-  /// The writes that are lost if a partition isolates the primary, in every design.
-  private var strandedSentence: [String] {
-    let texts = designs.map { design in
-      design.card[.strandedWrites].map { figure -> String in
-        guard let value = figure.value else { return "the writes of the whole outage" }
-        // Seeds and designs differ by fractions of a second, which would hide the groups.
-        let rounded =
-          value < 2_000_000_000 ? value : (value + 500_000_000) / 1_000_000_000 * 1_000_000_000
-        return value == 0 ? "nothing" : "\(time(rounded)) of writes"
-      }
-    }
-    // The largest group comes last, where it needs no letters.
-    let all = texts.groupedByText.sorted {
-      ($0.letters.count, $0.text) < ($1.letters.count, $1.text)
-    }
-    guard let last = all.last else { return [] }
-    let rest = last.text == "nothing" ? "any" : "every"
-    // The report may not list these designs, so their letters alone would say nothing.
-    let groups =
-      all.dropLast().map { text, _ in
-        "\(text) in \(zip(designs, texts).filter { $1 == text }.map { label(of: $0.0) }.listed)"
-      }
-      + ["\(last.text) in \(rest)\(all.count > 1 ? " other" : "") design with a second region"]
+  /// The writes that the first design loses if a partition isolates its primary.
+  var splitBrainSentence: [String] {
+    guard let figure = designs[0].card[.strandedWrites], figure.value != 0 else { return [] }
     let givesUp = designs[0].trials[0].trial.plan.services.contains {
       $0.isSynchronous && $0.replication == .lock
     }
-    let strands = designs[0].card[.strandedWrites].map { $0.value != 0 } == true
-    return ["A partition that isolates a primary strands \(groups.joined(separator: ", and "))."]
-      + (givesUp && strands ? ["That is possible because Patroni gives up its standby."] : [])
+    let amount = figure.value.map { "loses \(time($0)) of writes" } ?? "causes a split brain"
+    return [
+      "A partition that isolates the primary \(amount)"
+        + (givesUp ? ", because Patroni gives up its standby." : ".")
+    ]
   }
 }

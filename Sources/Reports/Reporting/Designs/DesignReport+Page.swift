@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimLayoutSearch
 import FedsimPlans
 import FedsimResults
@@ -14,26 +15,30 @@ extension DesignReport {
       subtitle:
         "\(counted(designs.count, "design")) for \(counted(request.nodes, "node")) and "
         + "users in \(names(request.base.users.map(\.site)))",
-      summary: summary.withLeadSentence, isLeadEmphasized: true,
-      pictures: ranking.recommended.map { [.memberMap(diagram(of: $0))] } ?? [],
+      summary: [summary[0]], isLeadEmphasized: true,
+      pictures: [.list(Array(summary.dropFirst()))]
+        + (ranking.recommended.map { [.memberMap(diagram(of: $0))] } ?? []),
       footer: designs.map(\.trials[0].outcome).pageFooter)
   }
 
   func pageSections(in frame: ReportFrame) -> [ReportSection] {
     let lists = details.filter { !$0.items.isEmpty }.enumerated().map { index, list in
-      ReportSection(list.title, isCollapsed: index > 0, [.list(list.items)])
+      ReportSection(
+        list.title, isCollapsed: index > (verdict.others.isEmpty ? 0 : 1), [.list(list.items)])
     }
     let chart = decidingTrial.flatMap { trial in
       callChart(of: trial).map { ReportSection(trial.title.capitalizedFirst, [.lineChart($0)]) }
     }
     return [chart].compactMap(\.self) + [
       ReportSection("The best design of each topology", blocks(of: featured, in: frame)),
+      ReportSection("Outages by size", [downtimeBars(in: frame)]),
       ReportSection("Cost against downtime", [.lineChart(costChart)]),
       sizingSection,
     ] + lists + [
       ReportSection(
         "All designs", isCollapsed: true,
-        [.legend(legend(of: designs, isShort: false))] + wholeTable.blocks(in: frame))
+        [legendBlock(of: designs, in: frame)] + wholeTable.blocks(in: frame)),
+      PlanScreen.commandSection(in: frame),
     ]
   }
 
@@ -47,11 +52,12 @@ extension DesignReport {
     }
   }
 
-  /// Returns the sites of a design with their control-plane machines, workers and round trips.
+  /// Returns the sites of a design with their control-plane machines, workers and databases.
   private func diagram(of design: DesignAssessment) -> MemberMap {
     let (plan, sites) = (design.trials[0].trial.plan, design.design.sites)
+    let managed = plan.kubernetes.filter(\.settings.isManaged).map { plan.groups[$0.group] }
     let members = sites.map { site in
-      plan.groups.flatMap { group in
+      plan.groups.filter { !managed.contains($0) }.flatMap { group in
         let first = group.members.firstIndex { $0.region == group.preferredLeaderRegion } ?? 0
         return group.members.indices.filter { plan.sites[group.members[$0].region] == site }
           .map { (name: "\(group.name)/\(group.members[$0].name)", leads: $0 == first) }
@@ -59,11 +65,15 @@ extension DesignReport {
     }
     let captions = sites.map { site -> String in
       let isHub = design.kind.hasHub && design.design.controlSites.contains(site)
-      guard let region = design.regions.first(where: { $0.site == site }) else {
-        return isHub ? "hub" : "no workers"
-      }
-      return (isHub ? "hub\n" : "") + counted(region.nodes, "worker")
-        + (replicas(at: site, of: design).map { "\n" + counted($0, "replica") } ?? "")
+      let lines = [
+        managed.contains { plan.sites[$0.members[0].region] == site }
+          ? "managed control plane" : nil, isHub ? "hub" : nil,
+        design.regions.first { $0.site == site }.map { counted($0.nodes, "worker") }
+          ?? "no workers",
+        replicas(at: site, of: design).map { counted($0, "application pod") },
+      ]
+      return (lines.compactMap(\.self) + databaseRoles(at: site, of: design.design)).joined(
+        separator: "\n")
     }
     // Beyond four sites, the arcs between all of them would hide each other.
     let pairs = sites.indices.flatMap { one in sites.indices[(one + 1)...].map { (one, $0) } }
@@ -81,7 +91,8 @@ extension DesignReport {
       state: .init(
         sites: captions, members: members.map { $0.map { $0.leads ? .leader : .follower } },
         links: links.map { _ in .busy }),
-      linkLegend: "Symbols are control-plane machines, and arcs are round trips.")
+      linkLegend: members.joined().isEmpty
+        ? "Arcs are round trips." : "Symbols are control-plane machines, and arcs are round trips.")
   }
 
   /// Returns the successful calls in `trial`, of the named designs that have run it.
@@ -111,7 +122,7 @@ extension DesignReport {
           y: Double(known.reduce(0, +)) / Double(known.count) / 1e6)
       }
       let name = BadgedName(
-        pair.design.kind.rawValue, letter: letter(of: pair.design), style: .series(position))
+        pair.design.kind.rawValue, style: .series(position))
       return LineChart.Curve(name: name, points: points)
     }
     return LineChart(
@@ -135,10 +146,10 @@ extension DesignReport {
       var point = LineChart.Point(
         x: Double(design.cost.total) / (Double(costStep) * 3.4),
         y: time.map { Double($0) / Double(timeStep * 5) } ?? 1,
-        mark: design.passes(request.limits) ? .dot : .ring, label: letter(of: design))
+        mark: design.passes(request.limits) ? .dot : .ring, label: design.kind.rawValue)
       // Designs that nearly coincide share a label.
       if let near = points.firstIndex(where: {
-        !$0.label.isEmpty && abs($0.x - point.x) < 0.12 && abs($0.y - point.y) < 0.11
+        !$0.label.isEmpty && abs($0.x - point.x) < 0.25 && abs($0.y - point.y) < 0.11
       }) {
         points[near].label += ", " + point.label
         point.label = ""

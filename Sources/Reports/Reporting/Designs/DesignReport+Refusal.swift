@@ -10,7 +10,8 @@ extension DesignReport {
   var refusal: [String] {
     let hasLonePod = request.application.services.contains(where: \.isLonePod)
     let reason = cause(in: designs[0]).flatMap { hasLonePod ? nil : $0 }.map {
-      "After \(designs[0].worstOutage.trial.title), calls fail in A \($0)."
+      "After \(designs[0].worstOutage.trial.title), calls fail in "
+        + "\(label(of: designs[0])) \($0)."
     }
     guard !designs.allSatisfy(\.staysDown) else {
       let domain = request.base.survives.rawValue
@@ -29,10 +30,11 @@ extension DesignReport {
           "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
         } ?? "drop \(limit.option)"
       }
-      return "\(label(of: design)) passes if you \(changes.listed)."
+      return "\(label(of: design).capitalizedFirst) passes if you \(changes.listed)."
     }
     let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
-    return ["No design meets all requirements."] + advice
+    return ["No design meets all requirements."] + passingPromotion + synchronyAdvice + advice
+      + routingSentence
       + (isSlow ? [reason].compactMap(\.self) + remedies : [])
   }
 

@@ -19,7 +19,8 @@ extension DesignReport {
     let design = designs[0].design
     guard !design.kind.usesTodaysMachines else {
       return DesignWriter(design, request).changes.map {
-        $0 == .balancer ? balancerStep : "\(text(of: $0).capitalizedFirst)."
+        $0 == .balancer
+          ? balancerStep : $0 == .closerRouting ? routingStep : "\(text(of: $0).capitalizedFirst)."
       }
     }
     return sizeSteps + deliverySteps + autoscalerSteps + trafficSteps + databaseSteps
@@ -33,6 +34,7 @@ extension DesignReport {
     case .balancer: "put a global balancer in front of the regions (`services.globalBalancer`)"
     case .regionalRouting:
       "keep calls in their region, with a service mesh or a Service for each (`services.routing`)"
+    case .closerRouting: "set `routing: \(request.routing?.rawValue ?? "")`"
     case .webhook: "let Git notify the GitOps tool through a webhook (`gitops.webhook`)"
     case .waves: "promote each version to one cluster at a time (`gitops.wave`)"
     case .skipAfter:
@@ -99,6 +101,9 @@ extension DesignReport {
         "Run the \(kind == .quorum ? "leader" : "primary") of \(service.name) in "
         + "\(names([sites[0]]))"
       step += sites.count > 1 ? ", and replicas in \(names(Array(sites.dropFirst())))." : "."
+      if kind != .quorum, let count = design.sizing[sites[0]]?.replicas[index], count > 1 {
+        step += " Keep \(counted(count - 1, "standby")) in the primary's region, in other zones."
+      }
       if kind == .managed { step += " Give it a standby in a second zone of each region." }
       if service.isSynchronous {
         step +=
@@ -196,10 +201,8 @@ extension DesignReport {
   private var trafficSteps: [String] {
     let design = designs[0].design
     var steps: [String] = []
-    if !request.application.isFromFile, request.base.survives == .zone {
-      steps.append(
-        "Keep calls in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, "
-          + "which is PreferClose before Kubernetes 1.34.")
+    if request.routing != nil || !request.application.isFromFile && request.base.survives == .zone {
+      steps.append(routingStep)
     }
     if design.workers.count > 1, !design.kind.hasSeveralClusters {
       steps.append(
@@ -211,6 +214,15 @@ extension DesignReport {
     let hasOwn = request.base.current?.services.contains { $0.globalBalancer != nil } == true
     guard design.workers.count > 1, request.balancer != nil || !hasOwn else { return steps }
     return steps + [balancerStep]
+  }
+
+  private var routingStep: String {
+    let zone =
+      "in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, which "
+      + "is PreferClose before Kubernetes 1.34."
+    guard request.routing == .local else { return "Keep calls " + zone }
+    return "Give the Service that users call \(Upstream.externalTrafficPolicy): Local, so that the "
+      + "load balancer's checks also remove dead pods. Keep any further calls " + zone
   }
 
   private var balancerStep: String {
@@ -235,12 +247,10 @@ extension DesignReport {
         + "of each node. Operating effort, data residency and failing back are not simulated.",
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as having downtime while fewer than 99% of their calls succeed.",
-      "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The designs that "
-        + "the verdict "
-        + "names, and today's, run every trial through the repair and for "
-        + "at least \(time(DesignTrial.aftermath.nanoseconds)) more. The others are tried "
-        + "in part, so their "
-        + "figures can be worse. \"No recovery\" means that the problem lasts until the "
+      "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The recommended "
+        + "design, and today's, run every trial through the repair and for "
+        + "at least \(time(DesignTrial.aftermath.nanoseconds)) more. The figures of a design "
+        + "that is tried in part can get worse. \"No recovery\" means that it lasts until the "
         + "outage ends.",
       "Argo CD's progressive sync guarantees no limit for a bad version, because a later step can "
         + "overtake.",
@@ -250,7 +260,7 @@ extension DesignReport {
       "A requirement is met if the worst of "
         + "\(counted(designs[0].seedCount, "seed")) (--seeds) meets it "
         + "with a margin. That is the spread of the seeds, and at least a fifth of a time, or "
-        + "half of the time without deployments.",
+        + "half of the time without deployments beyond a pipeline's fixed wait.",
       "Each region has the nodes and replicas for the users that it gets in any one outage, except "
         + "in the standby design, whose nodes during an outage are not priced.",
       "A node costs \(dollars(prices.node)) a month (--price-per-node), and a managed control "

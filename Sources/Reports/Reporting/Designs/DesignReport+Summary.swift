@@ -7,22 +7,38 @@ import FedsimTopologies
 
 // The verdict of a plan for Kubernetes: first whether to stretch or federate, and then the tool.
 extension DesignReport {
-  /// The recommendation with its reasons, or else which requirements to relax.
-  var summary: [String] {
-    let paragraphs =
-      ranking.recommended.map { best in
-        [
-          recommendation(of: best) + requirements(metBy: best),
-          reasons(for: best) + toolChoice + todaysDesign,
-          worstResult(of: best) + alternativeSentence,
-        ]
-      } ?? [refusal]
-    return (paragraphs + [dataSentences, caveats]).filter { !$0.isEmpty }.map {
-      $0.joined(separator: " ")
+  /// The findings that fit a verdict, in the order of reading, and the others.
+  var abridgedFindings: (sentences: [String], others: [String]) {
+    let all = findings.flatMap { rank, sentences in sentences.map { (rank: rank, text: $0) } }
+    let kept = all.sorted { $0.rank < $1.rank }.reduce(into: [String]()) { kept, next in
+      if kept.isEmpty || next.rank < .max && (kept + [next.text]).wordCount <= PlanScreen.maxWords {
+        kept.append(next.text)
+      }
     }
+    return (all.map(\.text).filter(kept.contains), all.map(\.text).filter { !kept.contains($0) })
   }
 
-  private func recommendation(of best: DesignAssessment) -> [String] {
+  /// The recommendation with its reasons, or else which requirements to relax. Those with the
+  /// lowest rank get room first, and those with the highest possible one never do.
+  private var findings: [(rank: Int, sentences: [String])] {
+    guard let best = ranking.recommended else {
+      return [
+        (0, refusal), (request.application.hasDatabase ? .max : 1, dataSentence),
+        (2, promotionSentence), (2, caveats),
+      ]
+    }
+    return [
+      (0, [recommendation(of: best), worstOutageSentence] + routingSentence),
+      (2, reason(for: best)),
+      (1, passingPromotion + synchronyAdvice + regressions), (5, todaysDesign), (1, dataSentence),
+      (3, promotionSentence), (3, splitBrainSentence),
+      (4, weaknesses(of: best) + replicationSentences),
+      (6, standbyChoice), (7, caveats), (6, alternativeSentence), (8, toolChoice),
+      (.max, [pricedSentence] + requirements(metBy: best) + sizingSentences),
+    ]
+  }
+
+  private func recommendation(of best: DesignAssessment) -> String {
     let changes = DesignWriter(best.design, request).changes.map(text)
     let answer =
       switch best.design.topology {
@@ -31,20 +47,63 @@ extension DesignReport {
       case .remoteWorkers, .oneRegion: "Neither stretch nor federate"
       }
     let today = "Keep today's design in \(names(best.design.workers.map(\.site)))"
-    let lead =
-      !best.kind.usesTodaysMachines
-      ? "\(answer): run \(title(of: best.design)) (A)."
-      : changes.isEmpty ? "\(today) (A)." : "\(today) (A), and \(changes.listed)."
+    let price = "for \(PlainNumber.dollars(best.cost.total)) a month"
+    guard best.kind.usesTodaysMachines else {
+      return "\(answer): run \(title(of: best.design)), \(price)."
+    }
+    return "\(today), \(price)\(changes.isEmpty ? "" : ", and \(changes.listed)")."
+  }
+
+  private var worstOutageSentence: String {
+    let rto = request.limit(on: .callDowntime).map { ", within the RTO of \(time($0.value))" } ?? ""
+    guard designs[0].card[.callDowntime]?.value ?? 0 > 0 else {
+      return "No outage causes downtime."
+    }
+    return "The worst outage, \(designs[0].worstOutage.trial.title), takes "
+      + "\(figures(of: [designs[0]], in: .callDowntime)[0])\(rto)."
+  }
+
+  /// The routing that the planner has added, unless the lead names it as a change.
+  var routingSentence: [String] {
+    guard let routing = request.routing,
+      !designs[0].kind.usesTodaysMachines || ranking.recommended == nil
+    else { return [] }
+    let field = routing == .local ? "externalTrafficPolicy: Local" : "topology-aware routing"
+    return ["That needs `routing: \(routing.rawValue)` (\(field)), so that calls avoid dead pods."]
+  }
+
+  /// The outages after which the recommended design is clearly worse off than today's.
+  private var regressions: [String] {
+    guard let today = designs.dropFirst().first(where: { $0.kind == .current }) else { return [] }
+    return [ScoreRow.callDowntime, .dataLoss].compactMap { row in
+      let worse = today.trials.filter { $0.trial.kind != .badRollout }.compactMap {
+        old -> (title: String, figures: [ScoreFigure?])? in
+        let figures = [designs[0], today].map { design in
+          design.trials.filter { $0.trial.title == old.trial.title }.map { $0.card[row] }.reduce(
+            nil, ScoreFigure.worse)
+        }
+        guard let new = figures[0], let before = figures[1]?.value else { return nil }
+        // The phases of health checks alone move a downtime by this much.
+        let spread = row == .dataLoss ? before : max(before / 5, 15_000_000_000)
+        return row.isClearlyWorse(new.value, than: before, spread: spread)
+          ? (old.trial.title, figures) : nil
+      }
+      return worse.max { $0.figures[0]?.value ?? .max < $1.figures[0]?.value ?? .max }.map {
+        let texts = row.texts(ofFigures: $0.figures, as: .sentence)
+        return "Worse than today: after \($0.title), the \(row.subject) is \(texts[0]) instead of "
+          + "\(texts[1])\(worse.count > 1 ? " (the worst of \(worse.count) such outages)" : "")."
+      }
+    }
+  }
+
+  private var pricedSentence: String {
+    let best = designs[0]
     let hasManaged = request.application.services.contains { $0.replication == .managed }
     let unpriced =
       ["storage", "load balancers", "the application's traffic"]
       + (hasManaged ? ["the managed database"] : [])
       + (best.kind == .standby ? ["the nodes of an outage"] : [])
-    return [
-      lead,
-      "With \(capacity(of: best)), it costs \(PlainNumber.dollars(best.cost.total)) a month, not "
-        + "counting \(unpriced.listed).",
-    ]
+    return "The cost covers \(capacity(of: best)), but not \(unpriced.listed)."
   }
 
   /// Returns the replicas that `design` runs at `site`, without those of databases; nil for none.
@@ -86,57 +145,66 @@ extension DesignReport {
   }
 
   /// Returns why `best` beats the best design with the other answer.
-  private func reasons(for best: DesignAssessment) -> [String] {
-    guard let rival = ranking.rival else {
-      return ["With all workers in one region, there is no other design to compare."]
-    }
-    let other = label(of: rival)
-    let downtimes = figures(of: [best, rival], in: .callDowntime)
-    guard !rival.staysDown else {
-      return [
-        "In the worst outage, calls fail for \(downtimes[0]) in A. In \(other), they "
-          + "keep failing after "
-          + "\(rival.worstOutage.trial.title)\(cause(in: rival).map { ", \($0)" } ?? "")."
-      ]
-    }
-    let row = ranking.decidingRow(against: rival)
-    let isEven = [(best, rival), (rival, best)].allSatisfy {
-      !DesignRanking.separates($0, above: $1, in: .callDowntime)
-    }
-    let missed = rival.failures(request.limits)
-    let verdict =
-      isEven || !missed.isEmpty
-      ? ""
-      : row == .callDowntime
-        ? ", which decides" : request.limit(on: .callDowntime) == nil ? "" : ", both within --rto"
-    let first =
-      isEven
-      ? "In the worst outage, calls fail about as long in A as in \(other): "
-        + "\(downtimes.distinct.listed)."
-      : "In the worst outage, calls fail for \(downtimes[0]) in A and \(downtimes[1]) in "
-        + "\(other)\(verdict)."
-    guard missed.isEmpty else {
-      let clauses = missed.map {
-        "\($0.option) \($0.valueText)"
-          + ($0.row == .callDowntime ? "" : " with \(figures(of: [rival], in: $0.row)[0])")
+  private func reason(for best: DesignAssessment) -> [String] {
+    guard !best.kind.usesTodaysMachines else {
+      let isBeaten = designs.contains { other in
+        other.isViable(request.limits)
+          && [.cost, .callDowntime].contains { DesignRanking.separates(best, above: other, in: $0) }
       }
-      let verb = rival.failsOnlyByMargin(request.limits) ? "misses the safety margin of" : "fails"
-      return [first, "\(letter(of: rival)) \(verb) \(clauses.listed)."]
+      return isBeaten
+        ? ranking.rival.map { [loss(of: $0)] } ?? []
+        : ["No other design that passes is clearly cheaper or recovers sooner."]
     }
-    guard let row else {
-      return [first, "The choice is too close to call, so the simpler design is recommended."]
-    }
-    guard row != .callDowntime else { return [first] }
-    let texts = figures(of: [best, rival], in: row)
-    let subject = row == .clusterFaultDowntime ? "A broken cluster" : "The \(row.subject)"
-    return [first, "\(subject) decides: \(texts[0]) against \(texts[1])."]
+    // The sentence on the promotion gives the reason for that design.
+    return ranking.rival.map { $0.kind == ranking.passingPromotion?.kind ? [] : [loss(of: $0)] }
+      ?? []
   }
 
-  /// Why the recommended tool beats the others, and the ties that `reasons` has not declared.
+  /// Returns the sentence on why `other` fails, or loses to the first design.
+  private func loss(of other: DesignAssessment) -> String {
+    let name = label(of: other).capitalizedFirst
+    guard !other.staysDown else {
+      return "\(name) does not recover from \(other.worstOutage.trial.title)."
+    }
+    guard let row = losingRow(of: other) else {
+      return "\(name) is about as good, but less simple."
+    }
+    let saving = PlainNumber.dollars(abs(designs[0].cost.total - other.cost.total))
+    let subject =
+      name
+      + (DesignRanking.separates(designs[0], above: other, in: .cost)
+        ? " costs \(saving) less, but" : "")
+    let texts = figures(of: [other, designs[0]], in: row)
+    if row == .clusterFaultDowntime, other.card[row]?.value == nil {
+      return "\(subject) does not recover if a change breaks the cluster."
+    }
+    guard other.isViable(request.limits) else {
+      let verb =
+        other.failsOnlyByMargin(request.limits) ? "lacks a safety margin" : "misses your limit"
+      return "\(subject) \(verb) on the \(row.subject), with \(texts[0])."
+    }
+    return row == .cost
+      ? "\(name) costs \(saving) more."
+      : "\(subject) loses on the \(row.subject), with \(texts[0]) against \(texts[1])."
+  }
+
+  private var standbyChoice: [String] {
+    guard designs[0].kind == .standby, let active = designs.first(where: { $0.kind == .flux }),
+      losingRow(of: active) == .cost
+    else { return [] }
+    return [
+      "Clusters with spare capacity (flux) cost "
+        + "\(PlainNumber.dollars(active.cost.total - designs[0].cost.total)) more."
+    ]
+  }
+
+  /// Why the recommended tool beats the others, and the ties that `reason` has not declared.
   private var toolChoice: [String] {
     let best = designs[0]
     let tied = ranking.tooCloseToCall.filter { $0.kind != ranking.rival?.kind }
-    let ties = tied.isEmpty ? [] : ["Against \(tied.map(label).listed), it is too close to call."]
+    let ties =
+      tied.isEmpty || best.kind.usesTodaysMachines
+      ? [] : ["Against \(tied.map(\.kind.rawValue).listed), it is too close to call."]
     guard best.kind.hasSeveralClusters else { return ties }
     func tool(_ design: DesignAssessment) -> String {
       design.kind == .argoCD ? "Argo CD" : design.kind.hasHub ? "Karmada" : "Flux"
@@ -164,23 +232,19 @@ extension DesignReport {
       : design.failures(request.limits).first?.row ?? ranking.decidingRow(against: design)
   }
 
-  /// Why today's design loses, and how its adjusted form differs if the verdict names that.
   private var todaysDesign: [String] {
-    var sentences: [String] = []
-    if let adjusted = named.dropFirst().first(where: { $0.kind == .adjusted }) {
-      let changes = DesignWriter(adjusted.design, request).changes.map(text)
-      sentences.append("For \(letter(of: adjusted)), keep today's machines and \(changes.listed).")
+    designs.dropFirst().filter { $0.kind == .current && $0.kind != ranking.rival?.kind }.map(loss)
+  }
+
+  /// How the adjusted design differs from today's, and how to keep data out of a region.
+  private var sizingSentences: [String] {
+    let changes = designs.dropFirst().filter { $0.kind == .adjusted }.flatMap {
+      DesignWriter($0.design, request).changes
     }
-    guard let today = designs.dropFirst().first(where: { $0.kind == .current }),
-      today.kind != ranking.rival?.kind, let row = losingRow(of: today)
-    else { return sentences }
-    let texts = figures(of: [today, designs[0]], in: row)
-    let why = row == .callDowntime ? cause(in: today).map { ", \($0)" } ?? "" : ""
-    let clause =
-      today.staysDown
-      ? "keeps failing calls after \(today.worstOutage.trial.title)"
-      : "loses on the \(row.subject), with \(texts[0]) against \(texts[1])"
-    return sentences + ["Today's design (\(letter(of: today))) \(clause)\(why)."]
+    return
+      (changes.isEmpty
+      ? [] : ["For current-adjusted, keep today's machines and \(changes.map(text).listed)."])
+      + (request.application.hasDatabase ? ["--regions limits where the data may go."] : [])
   }
 
   /// Returns the trial of any kind in which the users of `design` are down for longest.
@@ -192,21 +256,20 @@ extension DesignReport {
     return (figure, result.trial)
   }
 
-  private func worstResult(of best: DesignAssessment) -> [String] {
-    var clauses: [String] = []
-    if let (figure, trial) = worstDowntime(of: best), figure.value != 0 {
-      clauses.append(
-        "calls \(figure.value == nil ? "keep failing" : "fail for \(time(figure.value))") after "
-          + trial.title)
-    }
-    if let blocked = best.card[.deployBlocked], blocked.value == nil {
-      clauses.append("an outage can block all deployments until it ends")
-    }
-    if let share = best.card[.badVersion], share.value ?? .max >= 1_000_000 {
-      clauses.append("a bad version \(share.value == nil ? "can reach" : "reaches") every region")
-    }
-    return clauses.isEmpty
-      ? [] : ["A's worst result is that \(clauses.joined(separator: ", and that "))."]
+  private func weaknesses(of best: DesignAssessment) -> [String] {
+    let all: [(applies: Bool, clause: String)] = [
+      (best.worstValue(of: .clusterFaultDowntime) == nil, "a broken cluster leaves users down"),
+      (
+        best.card[.deployBlocked] != nil && best.worstValue(of: .deployBlocked) == nil,
+        "an outage can block all deployments"
+      ),
+      (
+        best.design.workers.count > 1 && best.worstValue(of: .badVersion) == 1_000_000,
+        "a bad version can reach every region"
+      ),
+    ]
+    let clauses = all.filter(\.applies).map(\.clause)
+    return clauses.isEmpty ? [] : ["The price is that \(clauses.listed)."]
   }
 
   private var alternativeSentence: [String] {
@@ -232,7 +295,8 @@ extension DesignReport {
       DesignRanking.separates(designs[0], above: design, in: .cost)
       && !limits.contains { $0.row == .cost }
     return [
-      "\(label(of: design)) would win \(changes.joined(separator: " and "))"
+      "\(label(of: design).capitalizedFirst) \(design.isWhole ? "would" : "could") win "
+        + changes.joined(separator: " and ")
         + (isCheaper ? ", and costs \(PlainNumber.dollars(design.cost.total))." : ".")
     ]
   }

@@ -10,9 +10,9 @@ extension DesignReport {
   /// The rows that can decide between designs, with their titles in the short table.
   private static let decidingRows: KeyValuePairs<ScoreRow, String> = [
     .cost: "cost per month", .callTail: "call, p99", .writeMedian: "kubectl write, median",
-    .rollout: "rollout", .callDowntime: "outage: calls fail", .dataLoss: "outage: data lost",
-    .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: calls fail",
-    .strandedWrites: "partition: writes stranded", .badVersion: "bad version: share of pods",
+    .rollout: "rollout", .callDowntime: "outage: users down", .dataLoss: "outage: data lost",
+    .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: users down",
+    .strandedWrites: "split brain: writes lost", .badVersion: "bad version: share of pods",
   ]
   /// Those that are shown even if all designs agree in them.
   private static let essentialRows: [ScoreRow] = [
@@ -35,21 +35,47 @@ extension DesignReport {
     let ordered = (wanted + shown.filter { $0.kind == .current } + shown).map(\.kind).distinct
     let columns = shown.filter { ordered.prefix(max(3, min(4, wanted.count))).contains($0.kind) }
     var table = ReportTable("")
+    table.hasRule = false
     for design in columns {
-      var name = name(of: design)
-      name.text = ""
-      table.add(.init(title: name.letter, gap: 2, style: name.style, pageName: name))
+      let name = name(of: design)
+      table.add(.init(title: name.text, gap: 2, style: name.style, pageName: name))
     }
     for (row, title) in Self.decidingRows {
       let isWanted =
         Self.essentialRows.contains(row) || request.limit(on: row) != nil
         || row == .callTail && request.application.hasDatabase
-        || row != .rollout
+        || row != .rollout && row != .deployBlocked
           && columns.contains { one in columns.contains { isWorse(one, than: $0, in: row) } }
       guard isWanted, columns.contains(where: { $0.card[row] != nil }) else { continue }
       table.rows.append([Span(title)] + cells(of: columns, in: row))
     }
     return [legendBlock(of: shown, in: frame), .table(table)]
+  }
+
+  /// Returns the downtime of the first design in its worst outage of each size, as bars.
+  func downtimeBars(in frame: ReportFrame) -> ReportBlock {
+    let best = designs[0]
+    let worst = DesignEvent.Extent.allCases.map { extent in
+      best.worstTrial { $0.kind == .outage && $0.extent == extent }
+    }
+    let rows = (worst + [best.worstTrial(of: .clusterFault)]).compactMap(\.self).compactMap {
+      result in
+      result.card[.callDowntime].map {
+        (title: result.trial.kind == .outage ? result.trial.title : "a broken cluster", figure: $0)
+      }
+    }
+    let texts = ScoreRow.callDowntime.texts(ofFigures: rows.map(\.figure))
+    let longest = Double(max(1, rows.compactMap(\.figure.value).max() ?? 1))
+    var table = ReportTable("Downtime of \(best.kind.rawValue) after", labels: rows.map(\.title))
+    table.hasRule = false
+    table.add(.number(frame.draws ? "" : "users down", gap: 2), texts)
+    guard frame.draws else { return .table(table) }
+    let room = max(5, min(30, frame.width - 4 - texts.width - max(34, rows.map(\.title).width)))
+    let bars = rows.map {
+      frame.charset.horizontalBar(Double($0.figure.value ?? 0) / longest, of: room)
+    }
+    table.add(.text("", gap: 1), cells: bars.map { Span($0, .series(0)) })
+    return .table(table)
   }
 
   private func isWorse(_ one: DesignAssessment, than other: DesignAssessment, in row: ScoreRow)
@@ -79,10 +105,12 @@ extension DesignReport {
 
   // MARK: The sizing
 
-  /// The sizing that the proposed designs share.
+  /// The sizing of the best proposed design with several regions.
   private var sizing: ApplicationSizing {
-    (designs.first { $0.kind == .flux } ?? designs.first { $0.kind == .oneRegion } ?? designs[0])
-      .design.sizing
+    (designs.first { [.flux, .stretched].contains($0.kind) } ?? designs.first {
+      $0.kind == .oneRegion
+    } ?? designs[0])
+    .design.sizing
   }
 
   var sizedRegions: [ApplicationSizing.Region] { sizing.regions }
@@ -111,7 +139,7 @@ extension DesignReport {
     }
     let scaled = services.filter { $0.maxReplicas != nil }.map(\.name)
     let note =
-      "Every proposed design with several regions runs this, and keeps calls in their region. "
+      "The proposed designs with several regions run this, and keep calls in their region. "
       + (scaled.isEmpty
         ? "No service has an autoscaler." : "The autoscalers of \(scaled.listed) remain.")
       + (designs.contains { $0.kind == .standby } ? " The design standby starts smaller." : "")
@@ -129,7 +157,7 @@ extension DesignReport {
       (cost.headroom, counted(cost.spareNodes, "spare node")),
       (cost.controlPlanes, "control planes"), (cost.traffic, "traffic"),
     ].filter { $0.0 > 0 }.map { "\(PlainNumber.dollars($0)) for \($1)" }
-    return "\(letter(of: design)), \(title(of: design.design)), costs "
+    return "\(title(of: design.design).capitalizedFirst) (\(design.kind.rawValue)): "
       + "\(PlainNumber.dollars(cost.total))\(parts.isEmpty ? "" : ": \(parts.listed)")."
   }
 
@@ -138,7 +166,7 @@ extension DesignReport {
       [.outage, .clusterFault].contains($0.trial.kind) && $0.card[.callDowntime] != nil
     }
     let texts = ScoreRow.callDowntime.texts(ofFigures: outages.map { $0.card[.callDowntime] })
-    return "\(letter(of: design))\(design.isWhole ? "" : ", tried in part"): "
+    return "\(design.kind.rawValue)\(design.isWhole ? "" : ", tried in part"): "
       + zip(outages, texts).map { "\($1) after \($0.trial.title)" }.listed + "."
   }
 }

@@ -18,23 +18,31 @@ package struct DesignReport: Exportable {
   let ranking: DesignRanking
   /// The other design that the verdict says could win.
   let alternative: DesignRanking.Alternative?
+  /// The sentences of the verdict, and those for which it has no room.
+  private(set) var verdict: (sentences: [String], others: [String]) = ([], [])
+  var summary: [String] { verdict.sentences }
 
   package init(_ ranking: DesignRanking) {
     self.ranking = ranking
     alternative = ranking.recommended == nil ? nil : ranking.alternative
+    verdict = abridgedFindings
   }
 
   var request: KubernetesRequest { ranking.request }
   var designs: [DesignAssessment] { ranking.designs }
 
-  func letter(of design: DesignAssessment) -> String {
-    FedsimReporting.letter(designs.firstIndex { $0.kind == design.kind } ?? 0)
+  /// Returns the name of a design in a sentence.
+  func label(of kind: Design.Kind) -> String {
+    switch kind {
+    case .current: "today's design"
+    case .adjusted: "today's design with other settings"
+    case .standby: "a warm standby"
+    case .stretched: "a stretched cluster"
+    default: "the design \(kind.rawValue)"
+    }
   }
 
-  /// Returns the letter and the name of `design`, as in "C (stretched)".
-  func label(of design: DesignAssessment) -> String {
-    "\(letter(of: design)) (\(design.kind.rawValue))"
-  }
+  func label(of design: DesignAssessment) -> String { label(of: design.kind) }
 
   func names(_ sites: [Site]) -> String { sites.map(request.base.shortName).listed }
 
@@ -52,7 +60,7 @@ package struct DesignReport: Exportable {
       "one cluster whose \(request.isManaged ? "self-run " : "")control plane is stretched over "
         + control
     case .flux: "independent clusters under Flux in \(workers)"
-    case .standby: "independent clusters under Flux in \(workers), which grow only during an outage"
+    case .standby: "independent clusters under Flux in \(workers), sized as a warm standby"
     case .argoCD: "independent clusters in \(workers), under Argo CD in \(control)"
     case .karmadaPush, .karmadaPull:
       "clusters in \(workers), under a Karmada hub in \(control) in "
@@ -80,15 +88,16 @@ package struct DesignReport: Exportable {
     case .fails: "fails \(missed)\(part)"
     case .failsMargin: "misses only the safety margin of \(missed)\(part)"
     case .triedInPart:
-      (ranking.tooCloseToCall.contains { $0.kind == design.kind } ? "ties with A" : "cannot win")
+      (ranking.tooCloseToCall.contains { $0.kind == design.kind }
+        ? "ties with the winner" : "cannot win")
         + part
     }
   }
 
   func name(of design: DesignAssessment) -> BadgedName {
     let style: Style =
-      !design.isViable(request.limits) ? .bad : letter(of: design) == "A" ? .good : .plain
-    return BadgedName(design.kind.rawValue, letter: letter(of: design), style: style)
+      !design.isViable(request.limits) ? .bad : design.kind == designs[0].kind ? .good : .plain
+    return BadgedName(design.kind.rawValue, style: style)
   }
 
   /// The best design of each topology, those that the verdict names, and today's.
@@ -106,35 +115,24 @@ package struct DesignReport: Exportable {
 
   var details: [(title: String, items: [String])] {
     [
-      ("How to set up A", setupSteps), ("Cost per month", designs.map(costSentence)),
+      ("Further findings", verdict.others), ("How to set up \(label(of: designs[0]))", setupSteps),
+      ("Cost per month", designs.map(costSentence)),
       ("Downtime of users in each trial", designs.map(downtimeSentence)),
       ("How the designs are ranked", [DesignRanking.rule]), ("Assumptions", assumptions),
     ]
   }
 
-  /// Returns what the letter of each of `shown` stands for.
-  func legend(of shown: [DesignAssessment], isShort: Bool) -> [BadgedName] {
-    let width = shown.map(\.kind.rawValue).width
-    return shown.map { design in
-      var name = name(of: design)
-      name.text =
-        isShort
-        ? "\(name.text.paddedRight(to: width))  \(status(of: design))"
-        : "\(title(of: design.design).capitalizedFirst) (\(name.text)): \(status(of: design))"
-      return name
-    }
-  }
-
+  /// Returns the list of the designs `shown`, with their verdicts.
   func legendBlock(of shown: [DesignAssessment], in frame: ReportFrame) -> ReportBlock {
-    let names = legend(of: shown, isShort: frame.format == .terminal)
-    guard frame.format == .terminal else { return .legend(names) }
-    return .lines(
-      names.flatMap { name -> [Line] in
-        let text = "\(name.letter) \(name.text)"
-        return (text.columns > frame.width ? text.wrapped(to: frame.width) : [text]).map {
-          Line($0)
-        }
-      })
+    guard frame.format == .terminal else {
+      return .list(
+        shown.map {
+          "\(title(of: $0.design).capitalizedFirst) (\($0.kind.rawValue)): \(status(of: $0))"
+        })
+    }
+    let width = shown.map(\.kind.rawValue).width
+    let texts = shown.map { "\($0.kind.rawValue.paddedRight(to: width))  \(status(of: $0))" }
+    return .lines(texts.flatMap { $0.columns > frame.width ? frame.wrapped($0) : [Line($0)] })
   }
 
   package func report(in frame: ReportFrame) -> Report {
@@ -142,7 +140,8 @@ package struct DesignReport: Exportable {
       return Report(cover: { cover }, sections: pageSections(in: frame))
     }
     guard frame.format != .terminal || frame.options.charts?.isEmpty == false else {
-      let screen = blocks(of: featured, in: frame) + [.group(ReportBlock.paragraphs(summary))]
+      let words = ReportBlock.group([.emphasized(summary[0]), .list(Array(summary.dropFirst()))])
+      let screen = [downtimeBars(in: frame)] + blocks(of: featured, in: frame) + [words]
       return Report(cover: { cover }, sections: [ReportSection("", screen)])
     }
     let screen = PlanScreen(

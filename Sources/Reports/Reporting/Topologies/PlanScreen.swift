@@ -3,7 +3,7 @@ import FedsimScorecards
 
 /// The layout that the reports of all plans share: the designs, their scorecards and the verdict.
 struct PlanScreen {
-  /// The blocks that say what each letter stands for.
+  /// The blocks that say what each design is.
   var designs: [ReportBlock]
   var table: ScorecardTable
   /// The indexes of the designs whose scorecards a terminal shows by default.
@@ -14,6 +14,14 @@ struct PlanScreen {
 
   /// The lines that the command adds to say where it has saved the scenarios.
   private static let closingLines: Int = 4
+  /// The most words of a verdict.
+  static let maxWords: Int = 120
+
+  static func commandSection(in frame: ReportFrame) -> ReportSection {
+    let command = frame.options.commandLine
+    return ReportSection(
+      "The command that made this page", in: [.html], command.isEmpty ? [] : [.code(command)])
+  }
 
   /// Returns the sections of the report. `pictures` follow the scorecard on a web page.
   func sections(pictures: [ReportSection], in frame: ReportFrame) -> [ReportSection] {
@@ -34,7 +42,9 @@ struct PlanScreen {
     return [
       ReportSection(in: [.markdown], paragraphs), ReportSection("Scorecard", designs + tables),
     ]
-      + pictures + lists + [ReportSection(in: [.terminal], paragraphs)]
+      + pictures + lists + [
+        ReportSection(in: [.terminal], paragraphs), Self.commandSection(in: frame),
+      ]
   }
 
   /// Returns the longest form of the report that fits.
@@ -53,6 +63,10 @@ struct PlanScreen {
     return forms.lazy.map(blocks).first { frame.height(of: $0) + Self.closingLines <= limit }
       ?? blocks(.harms, 1)
   }
+}
+
+extension [String] {
+  var wordCount: Int { reduce(0) { $0 + $1.split(separator: " ").count } }
 }
 
 extension ScorecardTable {

@@ -122,7 +122,7 @@ extension TopologyReport {
     let times = layouts[0].worstImpact.downtimeBySeed
     guard times.count > 1, layouts[0].survives(), let low = times.min(), let high = times.max()
     else { return "" }
-    return " (A's downtime is \(PlainNumber.range(low, high)))"
+    return " (the first layout's downtime is \(PlainNumber.range(low, high)))"
   }
 
   /// A sentence that lists the round trips of each layout that are estimated from distance.
@@ -139,7 +139,7 @@ extension TopologyReport {
       }
     }
     let texts = pairs.indices.filter { !pairs[$0].isEmpty }.map {
-      "in \(letter($0)), \(pairs[$0].abbreviated(to: 3))"
+      "in \(layouts[$0].name), \(pairs[$0].abbreviated(to: 3))"
     }
     return texts.isEmpty
       ? "No round trip is estimated; all are published measurements or your own."

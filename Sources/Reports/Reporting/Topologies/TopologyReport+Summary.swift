@@ -14,16 +14,17 @@ extension TopologyReport {
       return [advice, waitingSentence, currentLayoutSentence].compactMap(\.self)
     }
     let verb = best.topology.shape == .current ? "Keep" : "Run"
-    let isProduct = ![.federated, .failover].contains(best.topology.shape)
+
+    let lead =
+      best.topology.isProduct
+      ? "\(verb) " : "No existing product meets the requirements, so you would have to build "
     let first =
-      (isProduct
-        ? "\(verb) "
-        : "No existing product provides the best layout, so you would have to build it: ")
-      + "\(best.topology.title(for: request)) (A). It meets every requirement. "
-      + "\(latencySentence(of: best)) \(outageSentences(of: best))\(rtoWarning(of: best))"
-    let second = [alternativeSentence, currentLayoutSentence].compactMap(\.self).joined(
-      separator: " ")
-    return [first, waitingSentence ?? "", second].filter { !$0.isEmpty }
+      "\(lead)\(best.topology.title(for: request)). It meets every requirement. "
+      + "\(outageSentences(of: best))\(rtoWarning(of: best))"
+    // The table and the legend have what these sentences say.
+    return [waitingSentence, latencySentence(of: best), alternativeSentence, currentLayoutSentence]
+      .compactMap(\.self)
+      .reduce([first]) { ($0 + [$1]).wordCount <= PlanScreen.maxWords ? $0 + [$1] : $0 }
   }
 
   /// The reason why `--allow-wait` was not applied; nil if it was, or if it was not given.
@@ -116,13 +117,14 @@ extension TopologyReport {
     let figures = "a write takes \(latencyText(other.writes))"
     if best.dataLoss != 0, other.dataLoss == 0, other.failures.isEmpty {
       return
-        "If no acknowledged write may be lost (--rpo 0), choose \(layoutLetter(other)), "
+        "If no acknowledged write may be lost (--rpo 0), choose \(other.name), "
         + "\(other.topology.title(for: request)): \(figures)."
     }
     guard !other.failures.isEmpty else {
-      return "The main alternative is \(layoutLetter(other)) (\(other.name)), in which \(figures)."
+      return "The main alternative is \(other.name), in which \(figures)"
+        + (other.topology.isProduct ? "." : ", but no product provides it.")
     }
-    return "In \(layoutLetter(other)) (\(other.name)), \(figures), but it \(failureClause(other))."
+    return "In \(other.name), \(figures), but it \(failureClause(other))."
   }
 
   /// A sentence about today's layout; nil if there is none or another sentence already covers it.
@@ -132,7 +134,7 @@ extension TopologyReport {
       result.recommended == nil || runnerUp?.topology != today.topology
     else { return nil }
     return
-      "Today's layout (\(layoutLetter(today))) "
+      "Today's layout "
       + "\(today.failures.isEmpty ? "also meets every requirement" : failureClause(today)); "
       + "a write takes \(latencyText(today.writes))."
   }
@@ -152,7 +154,7 @@ extension TopologyReport {
         !found.contains(where: { $0.requirements.allSatisfy(requirements.contains) })
       else { continue }
       let isShown = layouts.contains { $0.topology == layout.topology }
-      let name = isShown ? layoutLetter(layout) : "Another layout"
+      let name = isShown ? layout.name.capitalizedFirst : "Another layout"
       found.append((requirements, "\(name) passes if you \(changes.compactMap(\.self).listed)."))
     }
     let slow = layouts.first { $0.failures.contains { $0.requirement == .rto && $0.value != nil } }

@@ -22,7 +22,7 @@ package struct TopologyReport: Exportable, Sendable {
 
   package func report(in frame: ReportFrame) -> Report {
     var table = ScorecardTable(
-      cards: layouts.map(\.scorecard), names: layouts.map { badgedName("", $0) },
+      cards: layouts.map(\.scorecard), names: layouts.map { badgedName($0.name, $0) },
       provider: outcomes.flatMap(\.regions).commonProvider, failureTitle: "In the worst outage",
       isComparable: (true, true))
     if request.prices.member == 0, request.prices.cluster == 0 {
@@ -33,11 +33,12 @@ package struct TopologyReport: Exportable, Sendable {
         || layouts[$0].topology.shape == .current
     }
     let screen = PlanScreen(
-      designs: [.legend(layouts.map { legendEntry($0, frame) })], table: table, featured: featured,
+      designs: [.list(layouts.map(legendEntry))], table: table, featured: featured,
       verdict: summary,
       details: [
-        ("How to set up A", setupSteps), ("Downtime in each outage", layouts.map(downtimes)),
-        ("How A was chosen", result.recommended == nil ? [] : [PlanResult.rule]),
+        ("How to set up \(layouts[0].name)", setupSteps),
+        ("Downtime in each outage", layouts.map(downtimes)),
+        ("How the layouts are ranked", result.recommended == nil ? [] : [PlanResult.rule]),
         ("Assumptions", assumptions),
         (
           "Sources of the round trips",
@@ -47,10 +48,11 @@ package struct TopologyReport: Exportable, Sendable {
     let worst = [layouts[0].worstImpact.outcome]
     let pictures = [
       ReportSection(
-        "The worst outage of layout A", in: [.html],
+        "The worst outage of \(layouts[0].name)", in: [.html],
         StoryChart(worst, ReportSummary(worst).causes)?.pageCharts ?? []),
       ReportSection("Trade-off between latency and recovery", in: [.html], tradeOffChart),
-      ReportSection("Map of layout A", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
+      ReportSection(
+        "Map of \(layouts[0].name)", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
     ]
     return Report(cover: { cover }, sections: screen.sections(pictures: pictures, in: frame))
   }
@@ -58,36 +60,28 @@ package struct TopologyReport: Exportable, Sendable {
   /// Returns a sentence with the downtime of `layout` in each outage that affects it.
   private func downtimes(of layout: Assessment) -> String {
     let texts = ScoreRow.apiDowntime.texts(of: layout.impacts.map { layout.downtime(in: $0) })
-    return "\(layoutLetter(layout)): "
+    return "\(layout.name): "
       + zip(layout.impacts, texts).map { "\($1) without \($0.outage.title)" }.listed + "."
   }
 
   /// The outcome of each layout under the outage that all of them share.
   var outcomes: [Outcome] { layouts.map(\.impacts[0].outcome) }
 
-  private func legendEntry(_ layout: Assessment, _ frame: ReportFrame) -> BadgedName {
+  private func legendEntry(_ layout: Assessment) -> String {
     let title =
       layout.topology.title(for: request)
       + (layout.failures.isEmpty ? "" : "; \(failureClause(layout))")
-    guard frame.format == .html else {
-      let text = "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): \(title)"
-      return BadgedName(text, letter: layoutLetter(layout))
-    }
-    return badgedName(title.capitalizedFirst, layout, detail: "(\(layout.name))")
+    return "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): \(title)"
   }
 
-  /// Returns `text` with the letter of `layout`, in the color of its verdict.
+  /// Returns `text` in the color of the verdict on `layout`.
   func badgedName(_ text: String, _ layout: Assessment, detail: String = "") -> BadgedName {
     let style: Style = isRecommended(layout) ? .good : layout.failures.isEmpty ? .plain : .bad
-    return BadgedName(text, letter: layoutLetter(layout), style: style, detail: detail)
+    return BadgedName(text, style: style, detail: detail)
   }
 
   func isRecommended(_ layout: Assessment) -> Bool {
     layout.topology == result.recommended?.topology
-  }
-
-  func layoutLetter(_ layout: Assessment) -> String {
-    letter(layouts.firstIndex { $0.topology == layout.topology } ?? 0)
   }
 
   /// Returns the requirement that `verdict` is about, with its limit: "RTO <= 15s".

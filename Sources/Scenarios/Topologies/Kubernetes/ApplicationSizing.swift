@@ -3,7 +3,8 @@ import FedsimScorecards
 import FedsimSimKernel
 
 /// The nodes, replicas and database roles of each region. Every design that spans regions receives
-/// the same value, so that the trials compare topologies and not their equipment.
+/// the same value, so that the trials compare topologies and not their equipment. Only Patroni
+/// differs, because it cannot be synchronous between clusters.
 package struct ApplicationSizing: Sendable {
   package struct Region: Sendable {
     package let site: Site
@@ -30,12 +31,16 @@ package struct ApplicationSizing: Sendable {
     /// The sites that take its replicas in turn, beginning with the primary's.
     package var sites: [Site]
     package var isSynchronous: Bool = false
+    /// Whether it would have to be synchronous, which its product cannot be over these sites.
+    package var cannotBeSynchronous: Bool = false
     /// The time until somebody promotes a replica elsewhere; nil if the service needs nobody.
     package var promoteAfter: SimDuration?
   }
 
   /// The highest utilization of the surviving pods for which today's headroom counts as enough.
   private static let highestUtilization: Double = 0.85
+  /// The same while only a zone is lost, whose pods are replaced after minutes.
+  private static let highestUtilizationWithoutZone: Double = 0.9
 
   package private(set) var regions: [Region]
   /// The storage of each service; nil for one without volumes.
@@ -50,10 +55,12 @@ package struct ApplicationSizing: Sendable {
   /// needs.
   init(
     _ application: PlannedApplication, at homes: [Site], _ request: KubernetesRequest,
-    addsSites: Bool = true
+    addsSites: Bool = true, isFederated: Bool = false
   ) {
     let services = application.services
-    storage = services.map { Self.storage(of: $0, at: homes, request, addsSites: addsSites) }
+    storage = services.map {
+      Self.storage(of: $0, at: homes, request, addsSites: addsSites, isFederated: isFederated)
+    }
     primarySites =
       zip(services, storage).filter(\.0.isDatabase).compactMap { $1?.sites.first }.withoutRepeats
     let factors = services.map { Self.growth(of: $0, application, request) }
@@ -61,7 +68,8 @@ package struct ApplicationSizing: Sendable {
     let hasTodaysNodes = request.base.current?.applicationWorkers.reduce(0, +) == request.nodes
     let nodeFactor =
       zip(services, factors).filter { !$0.0.isStateful && hasTodaysNodes }.map(\.1).max() ?? 1
-    let step = request.base.survives == .zone ? 3 : 1
+    // Calls that stay in their zone need zones of equal size.
+    let step = request.base.survives == .zone || request.routing != nil ? 3 : 1
     func count(_ total: Int, _ size: Double, atLeast least: Int) -> Int {
       (min(9_999, max(least, (Double(total) * size).roundedUp)) + step - 1) / step * step
     }
@@ -79,10 +87,18 @@ package struct ApplicationSizing: Sendable {
       }
       // A region of today's that has fewer nodes than its share of the users may keep that number.
       let base = min(load.0, today.first { $0.site == site }?.share ?? 1)
-      let size = max(base, load.1 * nodeFactor)
+      // Two of three zones have to carry the region's own calls.
+      let needs = services.map {
+        $0.isStateful || request.base.survives == .zone
+          ? 0 : load.0 * min(1, $0.utilization ?? 0) / Self.highestUtilizationWithoutZone
+      }
+      let survivors = zip(services, needs).map {
+        count((Double($0.replicas) * $1).roundedUp, 1.5, atLeast: 0)
+      }
+      let size = max(base, load.1 * nodeFactor, (needs.max() ?? 0) * 1.5)
       return Region(
         site: site, nodes: count(request.nodes, size, atLeast: 3),
-        replicas: replicas { max(base, load.1 * $0) }, size: size,
+        replicas: zip(replicas { max(base, load.1 * $0) }, survivors).map(max), size: size,
         usual: (
           count(request.nodes, max(base, load.0 * nodeFactor), atLeast: 3),
           replicas { max(base, load.0 * $0) }
@@ -92,12 +108,16 @@ package struct ApplicationSizing: Sendable {
   }
 
   /// Describes the clusters of `plan` as they are.
-  init(_ application: PlannedApplication, asIn plan: Plan, _ request: KubernetesRequest) {
+  init(
+    _ application: PlannedApplication, asIn plan: Plan, isFederated: Bool,
+    _ request: KubernetesRequest
+  ) {
     let workers = zip(plan.sites, plan.applicationWorkers).filter { $1 > 0 }
     let services = application.services
     storage = services.map { service in
       let homes = service.sites.isEmpty ? workers.map(\.0) : service.sites
-      return Self.storage(of: service, at: homes, request, addsSites: false)
+      return Self.storage(
+        of: service, at: homes, request, addsSites: false, isFederated: isFederated)
     }
     primarySites =
       zip(services, storage).filter(\.0.isDatabase).compactMap { $1?.sites.first }.withoutRepeats
@@ -105,25 +125,44 @@ package struct ApplicationSizing: Sendable {
     regions = workers.map {
       Region(site: $0, nodes: $1, replicas: services.map { _ in 0 }, size: Double($1) / total)
     }
-    placeVolumes(of: services)
+    placeVolumes(of: services, keepsToday: application.isFromFile)
   }
 
-  private mutating func placeVolumes(of services: [PlannedApplication.Service]) {
+  private mutating func placeVolumes(
+    of services: [PlannedApplication.Service], keepsToday: Bool = false
+  ) {
     for (index, service) in services.enumerated() {
       guard let sites = storage[index]?.sites else { continue }
       let isManaged = service.replication == .managed
-      let total = isManaged ? 0 : max(service.replicas, sites.count)
+      let counts =
+        keepsToday
+        ? sites.map { site in service.replicaSites.count { $0 == site } }
+        : Self.replicas(of: service, at: sites)
       for (position, site) in sites.enumerated() {
         if self[site] == nil {
           regions.append(Region(site: site, replicas: services.map { _ in 0 }))
         }
         guard !isManaged, let own = regions.firstIndex(where: { $0.site == site }) else { continue }
-        let count = (0..<total).count { $0 % sites.count == position }
+        let count = counts[position]
         if regions[own].nodes == 0 { regions[own].nodes = 3 }
         regions[own].replicas[index] = count
         regions[own].usual?.replicas[index] = count
       }
     }
+  }
+
+  /// Returns the replicas of a service with volumes at each of `sites`. A quorum is dealt out.
+  /// Any other service keeps what it has, so that a local standby can still take over.
+  private static func replicas(of service: PlannedApplication.Service, at sites: [Site]) -> [Int] {
+    guard service.replication != .quorum else {
+      return sites.indices.map {
+        (max(service.replicas, sites.count) + sites.count - 1 - $0) / sites.count
+      }
+    }
+    let pair = min(2, service.replicas)
+    let others = sites.dropFirst().map { site in service.replicaSites.count { $0 == site } }
+    return [max(pair, others.reduce(service.replicas, -))]
+      + others.map { max($0, service.replication == nil ? pair : 1) }
   }
 
   /// Returns the part of its peak share for which a region needs replicas of `service`. It is below
@@ -150,7 +189,7 @@ package struct ApplicationSizing: Sendable {
   /// has it, or else is nearest to most users.
   private static func storage(
     of service: PlannedApplication.Service, at homes: [Site], _ request: KubernetesRequest,
-    addsSites: Bool
+    addsSites: Bool, isFederated: Bool
   ) -> Storage? {
     guard service.isStateful else { return nil }
     let shares = request.shares(of: homes)
@@ -166,7 +205,7 @@ package struct ApplicationSizing: Sendable {
       // A zone's loss needs no other region, but two regions cannot confirm writes in a partition.
       let needsRegions =
         request.base.survives != .zone
-        || start.count > 1 && count == 3 && kind != .managed
+        || start.count > 1 && count == 3
       guard needsRegions, service.isCalled else { return start }
       return request.extended(start, toIndependent: count, preferring: homes)
         .filter { addsSites || homes.contains($0) }
@@ -184,11 +223,16 @@ package struct ApplicationSizing: Sendable {
     let isTooSlow = request.limit(on: .dataLoss)?.value ?? .max < lag.nanoseconds
     var storage = Storage(sites: pair)
     if service.isSynchronous || isTooSlow && service.isCalled {
-      storage.sites = sites(3)
-      storage.isSynchronous = storage.sites.count > 1 || kind != .managed && service.replicas > 1
+      // Aurora and Cloud SQL replicate asynchronously between regions, and Patroni chooses its
+      // synchronous standbys within one cluster.
+      storage.cannotBeSynchronous =
+        pair.count > 1 && (kind == .managed || kind == .lock && isFederated)
+      if !storage.cannotBeSynchronous, kind != .managed {
+        storage.sites = sites(3)
+        storage.isSynchronous = storage.sites.count > 1 || service.replicas > 1
+      }
     }
-    storage.promoteAfter =
-      request.promoteAfter ?? service.promoteAfter ?? .seconds(kind == .managed ? 120 : 300)
+    storage.promoteAfter = request.promotion(of: service)
     return storage
   }
 }

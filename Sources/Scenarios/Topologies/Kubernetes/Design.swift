@@ -50,8 +50,7 @@ package struct Design: Sendable {
     (workers.map(\.site) + controlSites + sizing.regions.map(\.site)).withoutRepeats
   }
 
-  /// Returns the designs that are possible with the sites of `request`. All that span regions get
-  /// the same sizing.
+  /// Returns the designs that are possible with the sites of `request`.
   static func candidates(for request: KubernetesRequest, _ application: PlannedApplication)
     -> [Design]
   {
@@ -67,7 +66,9 @@ package struct Design: Sendable {
         controlSites: [only]))
     let workers = sizing.regions.filter { $0.nodes > 0 }.map(\.site)
     guard workers.count > 1 else { return designs }
+    let federated = ApplicationSizing(application, at: homes, request, isFederated: true)
     func add(_ kind: Kind, _ topology: Topology, control: [Site]) {
+      let sizing = topology == .independent ? federated : sizing
       designs.append(Design(kind: kind, topology: topology, sizing: sizing, controlSites: control))
     }
     // A managed control plane takes only nodes of its own region.
@@ -104,10 +105,12 @@ package struct Design: Sendable {
       return ([etcd.preferredLeaderRegion ?? etcd.members[0].region] + etcd.members.map(\.region))
         .map { plan.sites[$0] }
     }.withoutRepeats
-    let sizing = ApplicationSizing(application, asIn: plan, request)
+
     let hasNodes = plan.kubernetes.filter {
       $0.podNodeCount(of: plan.groups[$0.group]) > 0 && !plan.otherClusters.contains($0)
     }
+    let sizing = ApplicationSizing(
+      application, asIn: plan, isFederated: hasNodes.count > 1, request)
     let spansRegions = sizing.regions.contains { $0.nodes > 0 && $0.site != control[0] }
     let topology: Topology =
       hasNodes.count > 1

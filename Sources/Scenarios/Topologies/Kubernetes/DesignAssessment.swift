@@ -18,6 +18,7 @@ package struct DesignAssessment: Sendable {
   package let card: Scorecard
   /// The same from the shortened trials alone, which have all seeds.
   private let shortenedCard: Scorecard
+  private let shortened: [TrialResult]
   package let seedCount: Int
   /// Whether every trial has become steady, and whether every one has been simulated to its end.
   package let isCovered: Bool
@@ -28,7 +29,7 @@ package struct DesignAssessment: Sendable {
     _ design: Design, _ results: [(shortened: TrialResult, whole: TrialResult?)],
     skipped: [DesignTrial], _ request: KubernetesRequest
   ) {
-    let shortened = results.map(\.shortened)
+    shortened = results.map(\.shortened)
     self.design = design
     self.skipped = skipped
     trials = results.map { $0.whole ?? $0.shortened }
@@ -78,12 +79,14 @@ package struct DesignAssessment: Sendable {
   /// Whether an outage has been found during which the users stay down.
   package var staysDown: Bool { card[.callDowntime].map { $0.value == nil } ?? false }
 
-  /// Whether whole trials have shown that the users are served again in every outage.
-  package var survives: Bool { isWhole && !staysDown }
-
   /// Returns the trial of this `kind` with the longest downtime of users; nil if none was tried.
   package func worstTrial(of kind: DesignEvent.Kind) -> TrialResult? {
-    let own = trials.filter { $0.trial.kind == kind }
+    worstTrial { $0.kind == kind }
+  }
+
+  /// Returns the same of the trials that are `chosen`, from whichever of its runs was the worst.
+  package func worstTrial(where chosen: (DesignEvent) -> Bool) -> TrialResult? {
+    let own = (trials + shortened.map(\.closed)).filter { chosen($0.trial.event) }
     let worst = own.map { $0.card[.callDowntime] }.reduce(nil, ScoreFigure.worse)
     return own.first { $0.card[.callDowntime] == worst }
   }
@@ -145,9 +148,20 @@ package struct DesignAssessment: Sendable {
     return switch row {
     case .cost, .badVersion, .dataLoss: worst
     // The takeover of a manager depends on several timers whose phases vary.
-    case .deployBlocked: worst + max(spread, worst / 2)
+    case .deployBlocked: worst + max(spread, max(0, worst - fixedWait) / 2)
     default: worst + max(spread, worst / 5)
     }
+  }
+
+  /// The time for which the design's pipeline waits for a lost cluster, which no seed changes.
+  private var fixedWait: Int64 { trials[0].trial.plan.gitOps?.settings.skipAfter?.nanoseconds ?? 0 }
+
+  /// Returns the longest downtime with its margin in the outages that are `chosen`.
+  func judgedDowntime(where chosen: (TrialResult) -> Bool) -> Int64 {
+    (trials + shortened).filter { $0.trial.kind == .outage && chosen($0) }.compactMap {
+      $0.card[.callDowntime]
+    }
+    .map { figure in figure.value.map { $0 + max(figure.spread, $0 / 5) } ?? .max }.max() ?? 0
   }
 
   /// Returns the longest downtime whose judged value meets `limit`.

@@ -11,7 +11,11 @@ package struct DesignEvent: Sendable {
     case clusterFault
   }
 
+  /// What an outage takes away, from the least.
+  package enum Extent: CaseIterable, Comparable, Sendable { case node, zone, site, network }
+
   package var kind: Kind = .outage
+  package var extent: Extent = .site
   /// The name of the trial's file without the extension, such as "lose-us-east-1".
   package let name: String
   /// A phrase such as "the loss of us-east-1".
@@ -40,12 +44,10 @@ package struct DesignEvent: Sendable {
     ]
   }
 
-  /// Returns the faults of the busiest cluster: the loss of its API servers, and a change that
-  /// stops all its pods, as a broken network plugin does. That change also hits the primary's
-  /// cluster.
-  static func clusterFaults(of design: Design, in plan: Plan, _ request: KubernetesRequest)
-    -> [DesignEvent]
-  {
+  /// Returns the clusters of `plan` that run the application, the busiest first, with their sites.
+  private static func clusters(of design: Design, in plan: Plan, _ request: KubernetesRequest) -> [(
+    cluster: KubernetesPlan, sites: [Site]
+  )] {
     func replicas(_ cluster: KubernetesPlan) -> Int {
       cluster.services.reduce(0) { $0 + $1.replicas }
     }
@@ -62,13 +64,26 @@ package struct DesignEvent: Sendable {
         load.reduce(0, +), own.count(where: design.sizing.primarySites.contains), replicas(cluster)
       )
     }
-    let serving = plan.kubernetes.filter { replicas($0) > 0 }
-    guard let busiest = serving.max(by: { rank($0) < rank($1) }) else { return [] }
-    func stop(_ cluster: KubernetesPlan, _ name: String, _ title: String) -> DesignEvent {
+    return plan.kubernetes.filter { replicas($0) > 0 }.sorted { rank($0) > rank($1) }.map {
+      ($0, sites($0))
+    }
+  }
+
+  /// Returns the faults of the busiest cluster: the loss of its API servers, and a change that
+  /// stops all its pods, as a broken network plugin does. That change also hits the primary's
+  /// cluster.
+  static func clusterFaults(of design: Design, in plan: Plan, _ request: KubernetesRequest)
+    -> [DesignEvent]
+  {
+    let serving = clusters(of: design, in: plan, request)
+    guard let busiest = serving.first?.cluster else { return [] }
+    func stop(_ own: (cluster: KubernetesPlan, sites: [Site]), _ name: String, _ title: String)
+      -> DesignEvent
+    {
       DesignEvent(
         kind: .clusterFault, name: name, title: "a change that stops all pods of \(title)",
-        faults: [["kind": "nodeLoss", "group": .string(plan.groups[cluster.group].name)]],
-        failing: sites(cluster), canRecover: serving.count > 1)
+        faults: [["kind": "nodeLoss", "group": .string(plan.groups[own.cluster.group].name)]],
+        failing: own.sites, canRecover: serving.count > 1)
     }
     let etcd = plan.groups[busiest.group]
     let crashes = Set(busiest.machines(of: etcd).map { etcd.members[$0].region }).sorted().map {
@@ -77,13 +92,13 @@ package struct DesignEvent: Sendable {
         "group": .string(etcd.name),
       ] as JSONNode
     }
-    let ofPrimary = serving.filter { cluster in
-      cluster.group != busiest.group && rank(cluster).1 > 0
+    let ofPrimary = serving.dropFirst().filter { cluster, sites in
+      sites.contains(where: design.sizing.primarySites.contains)
         && zip(plan.services, cluster.services).contains {
           $0.replication != nil && $1.replicas > 0
         }
     }
-    return [stop(busiest, "break-cluster", "a cluster")]
+    return [stop(serving[0], "break-cluster", "a cluster")]
       + ofPrimary.enumerated().map {
         stop($1, "break-primary-cluster" + ($0 > 0 ? "-\($0 + 1)" : ""), "a primary's cluster")
       } + [
@@ -93,28 +108,90 @@ package struct DesignEvent: Sendable {
       ]
   }
 
-  /// Returns the loss of each failure domain, the loss of the hub, and the partitions.
+  /// Returns the site that serves most users, followed by those of the primaries.
+  private static func mainSites(of design: Design, _ request: KubernetesRequest) -> [Site] {
+    let (homes, primaries) = (
+      design.workers.filter { $0.size > 0 }.map(\.site), design.sizing.primarySites
+    )
+    let shares = request.shares(of: homes)
+    let busiest = zip(homes, shares).filter { $1 == shares.max() }.map(\.0).sorted {
+      $0.name < $1.name
+    }
+    let first = busiest.first(where: primaries.contains) ?? request.mostCentral(of: busiest)
+    return ([first].compactMap(\.self) + primaries).withoutRepeats
+  }
+
+  private static func fileName(_ text: String) -> String {
+    String(text.lowercased().map { $0.isLetter || $0.isNumber ? $0 : "-" })
+  }
+
+  /// Returns the losses of zones and of nodes. `plan` is the design without faults.
+  static func smallOutages(of design: Design, in plan: Plan, _ request: KubernetesRequest)
+    -> [DesignEvent]
+  {
+    let sites =
+      (mainSites(of: design, request) + (request.base.survives == .zone ? design.sites : []))
+      .withoutRepeats
+    let places = plan.kubernetes.flatMap { cluster in
+      let layout = cluster.layout(of: plan.groups[cluster.group])
+      return layout.workers.map(layout.location(ofNode:))
+    }
+    let zones = sites.flatMap { site -> [DesignEvent] in
+      let (own, name) = (
+        places.filter { plan.sites[$0.region] == site }.map(\.zone), request.base.shortName(site)
+      )
+      let used = Set(own).sorted()
+      let fullest = used.max { one, other in own.count { $0 == one } < own.count { $0 == other } }
+      // The first zone has the leaders, and the first one with nodes has a primary's volume.
+      let chosen: Set<Int> = [0, used.first ?? 0, fullest ?? 0]
+      return chosen.sorted().map { zone -> DesignEvent in
+        let number = zone > 0 ? "-\(zone)" : ""
+        let fault: JSONNode = [
+          "kind": "zoneLoss", "region": .string(site.name), "zone": .number(zone),
+        ]
+        return DesignEvent(
+          extent: .zone, name: "lose-zone\(number)-of-\(fileName(name))",
+          title: "the loss of a zone of \(name)", faults: [fault])
+      }
+    }
+    // The balancer's checks do not protect a service behind the entry, so one is tried too.
+    let services = request.application.services.enumerated().filter {
+      $1.isCalled && $1.replication != .managed
+    }
+    let stateless = [true, false].compactMap { isEntry in
+      services.first { !$1.isDatabase && $1.isEntry == isEntry }
+    }
+    let serving = clusters(of: design, in: plan, request).map(\.cluster)
+    return zones
+      + (stateless + services.filter(\.element.isDatabase)).compactMap { index, service in
+        guard let cluster = serving.first(where: { $0.services[index].replicas > 0 }) else {
+          return nil
+        }
+        let group: JSONNode =
+          service.isDatabase ? [:] : ["group": .string(plan.groups[cluster.group].name)]
+        return DesignEvent(
+          extent: .node, name: "lose-node-of-\(fileName(service.name))",
+          title: "the loss of a node of \(service.name)",
+          faults: [["kind": "nodeLoss", "service": .string(service.name)] + group])
+      }
+  }
+
+  /// Returns the losses of regions, providers and the hub, and the partitions. A design that has to
+  /// survive only a zone gets none of them.
   static func outages(of design: Design, _ request: KubernetesRequest) -> [DesignEvent] {
     let base = request.base
-    func fileName(_ text: String) -> String {
-      String(text.lowercased().map { $0.isLetter || $0.isNumber ? $0 : "-" })
+    guard base.survives != .zone else { return [] }
+    let domains = design.sites.map { Outage(at: $0, base) }.map {
+      ($0.title, design.sites.filter($0.destroys))
     }
     var events: [DesignEvent] = []
-    for site in design.sites {
-      let outage = Outage(at: site, base)
-      let name =
-        "lose-"
-        + fileName(base.survives == .zone ? "zone-of-\(base.shortName(site))" : outage.title)
-      guard !events.contains(where: { $0.name == name }) else { continue }
-      let lost = design.sites.filter(outage.destroys)
-      // The first zone has the first leader of each control plane.
-      let faults: [JSONNode] =
-        base.survives == .zone
-        ? [["kind": "zoneLoss", "region": .string(site.name), "zone": .number(0)]]
-        : lost.map { ["kind": "regionLoss", "region": .string($0.name)] }
+    for (title, lost) in domains
+      + mainSites(of: design, request).map({ (base.shortName($0), [$0]) })
+    where !events.contains(where: { $0.lost == lost }) {
       events.append(
         DesignEvent(
-          name: name, title: "the loss of \(outage.title)", faults: faults, lost: lost,
+          name: "lose-" + fileName(title), title: "the loss of \(title)",
+          faults: lost.map { ["kind": "regionLoss", "region": .string($0.name)] }, lost: lost,
           failing: lost, canRecover: !design.workers.allSatisfy { lost.contains($0.site) },
           losesPrimary: lost.contains(where: design.sizing.primarySites.contains)))
     }
@@ -149,7 +226,7 @@ package struct DesignEvent: Sendable {
     return events
       + cuts.map { name, site in
         DesignEvent(
-          name: name, title: "the isolation of \(base.shortName(site))",
+          extent: .network, name: name, title: "the isolation of \(base.shortName(site))",
           faults: [["kind": "partition", "isolate": .string(site.name)]], isolated: [site],
           failing: [site])
       }

@@ -22,18 +22,23 @@ package struct DesignRanking: Sendable {
     "Of the designs that meet every requirement, those that recover from a broken cluster come "
     + "first. Then the one with the shortest downtime for users wins. Ties go to the shorter "
     + "downtime when a whole cluster breaks, then to the smaller data loss, the lower p99 call "
-    + "latency, the shorter time without deployments and the lower cost. Figures within your limit "
-    + "are a tie at first, and --rto counts for both downtimes, so a loose limit buys a lower "
-    + "cost. At equal cost, those figures decide after all, then the share for a bad version, and "
-    + "finally the simpler design. Figures are also a tie within the spread of the seeds, which "
-    + "counts as at least a fifth, and costs within 2%."
+    + "latency and the lower cost. The time without deployments counts only if you limit it, and "
+    + "so does a broken cluster under --survive zone. Figures within your limit are a tie at "
+    + "first, and --rto counts for both downtimes, so a loose limit buys a lower cost. At equal "
+    + "cost, those figures decide after all, then the share for a bad version, and finally the "
+    + "simpler design. Figures are also a tie within the spread of the seeds, which counts as at "
+    + "least a fifth, and costs within 2%. Today's design stays if it passes, unless the winner is "
+    + "clearly cheaper or down for less time."
 
   @Indirect package private(set) var request: KubernetesRequest
   package let designs: [DesignAssessment]
+  /// A design that only the assumed promotion fails, with a promotion under which it has passed.
+  package internal(set) var passingPromotion: (kind: Design.Kind, time: SimDuration)?
 
-  init(_ all: [DesignAssessment], _ request: KubernetesRequest) {
+  /// `winner` is a design that has already been chosen, and that stays the first.
+  init(_ all: [DesignAssessment], _ request: KubernetesRequest, winner: Design.Kind? = nil) {
     self.request = request
-    var (ranked, rest): ([DesignAssessment], [DesignAssessment]) = ([], all)
+    var (ranked, rest) = (all.filter { $0.kind == winner }, all.filter { $0.kind != winner })
     func shortfall(_ design: DesignAssessment) -> Int {
       guard !design.staysDown else {
         // Of the designs that leave users down, the one that got furthest has most to tell.
@@ -46,7 +51,7 @@ package struct DesignRanking: Sendable {
       return failures == 0 ? (design.isCovered ? 0 : 1) : failures + (design.isCovered ? 10 : 20)
     }
     while let least = rest.map(shortfall).min(),
-      let next = Self.leaders(of: rest.filter { shortfall($0) == least }, request.limits).first
+      let next = Self.leaders(of: rest.filter { shortfall($0) == least }, request).first
     {
       ranked.append(next)
       rest.removeAll { $0.kind == next.kind }
@@ -91,33 +96,50 @@ package struct DesignRanking: Sendable {
   }
 
   /// Returns the steps of the ranking, each a row with the value up to which it is a tie.
-  private static func steps(_ limits: [DesignLimit]) -> [(row: ScoreRow, floor: Int64)] {
+  private static func steps(_ request: KubernetesRequest) -> [(row: ScoreRow, floor: Int64)] {
+    let limits = request.limits
     func limit(_ row: ScoreRow) -> Int64? { limits.first { $0.row == row && row != .cost }?.value }
     let enough = criteria.map {
       ($0, limit($0) ?? ($0 == .clusterFaultDowntime ? limit(.callDowntime) : nil) ?? 0)
     }
-    return [(.clusterFaultDowntime, .max - 1)] + enough + criteria.map { ($0, 0) } + [
-      (.badVersion, 0)
-    ]
+    let all: [(row: ScoreRow, floor: Int64)] =
+      [(.clusterFaultDowntime, .max - 1)] + enough + criteria.map { ($0, 0) } + [(.badVersion, 0)]
+    return all.filter { counts($0.row, in: request) }
+  }
+
+  /// Returns whether `row` ranks designs. The time without deployments mostly follows from waits
+  /// that the planner has chosen, and a broken cluster is a larger outage than the loss of a zone.
+  package static func counts(_ row: ScoreRow, in request: KubernetesRequest) -> Bool {
+    let isOptional =
+      row == .deployBlocked || row == .clusterFaultDowntime && request.base.survives == .zone
+    return !isOptional || request.limit(on: row) != nil
   }
 
   /// Returns the designs that no criterion separates from the best one, the simplest first. Those
   /// that have not had all trials count with the best figures that they could still get.
-  static func leaders(of designs: [DesignAssessment], _ limits: [DesignLimit]) -> [DesignAssessment]
+  static func leaders(of designs: [DesignAssessment], _ request: KubernetesRequest)
+    -> [DesignAssessment]
   {
-    let tied = steps(limits).reduce(designs) { left, step in
+    let tied = steps(request).reduce(designs) { left, step in
       func value(_ design: DesignAssessment) -> Int64 {
         design.bestCase(of: step.row)?.value ?? .max
       }
       guard let best = left.min(by: { value($0) < value($1) }) else { return left }
       return left.filter { !separates($0, above: best, in: step.row, floor: step.floor) }
     }
-    return Design.Kind.allCases.flatMap { kind in tied.filter { $0.kind == kind } }
+    let reasons = [ScoreRow.cost, .callDowntime, .clusterFaultDowntime].filter {
+      counts($0, in: request)
+    }
+    let kept = designs.filter { today in
+      today.kind.usesTodaysMachines
+        && !tied.contains { best in reasons.contains { separates(today, above: best, in: $0) } }
+    }
+    return Design.Kind.allCases.compactMap { kind in (kept + tied).first { $0.kind == kind } }
   }
 
   /// Returns the row by which the first design beats `other`; nil if none does.
   package func decidingRow(against other: DesignAssessment) -> ScoreRow? {
-    Self.steps(request.limits).first {
+    Self.steps(request).first {
       Self.separates(other, above: designs[0], in: $0.row, floor: $0.floor)
     }?.row
   }
@@ -147,7 +169,7 @@ package struct DesignRanking: Sendable {
 
   /// The designs that the seeds do not separate from the recommended one.
   package var tooCloseToCall: [DesignAssessment] {
-    Array(Self.leaders(of: viable.filter(\.isCovered), request.limits).dropFirst())
+    Self.leaders(of: viable.filter(\.isCovered), request).filter { $0.kind != designs[0].kind }
   }
 
   /// Returns the lowest round limit on `row` that `design` meets; nil if its figure has no bound.
@@ -173,11 +195,13 @@ package struct DesignRanking: Sendable {
     let relaxed = met.filter { limit in failures.contains { $0.row == limit.row } }
     // A limit that only noise separates from the winner's figure would not be a reason to choose.
     let decisive = met.filter {
-      design.card[$0.row] != nil && !relaxed.contains($0)
+      design.card[$0.row] != nil && Self.counts($0.row, in: request) && !relaxed.contains($0)
         && Self.separates(designs[0], above: design, in: $0.row)
     }
     // A cheaper design may win once a limit that it meets makes its longer downtime acceptable.
-    let downtime = [.callDowntime, .clusterFaultDowntime].compactMap(design.judgedValue).max()
+    let downtime = [ScoreRow.callDowntime, .clusterFaultDowntime].filter {
+      Self.counts($0, in: request)
+    }.compactMap(design.judgedValue).max()
     let loose = downtime.map { DesignLimit.justAbove($0, in: .callDowntime) }
       .flatMap { $0.value > request.limit(on: .callDowntime)?.value ?? 0 ? $0 : nil }
       .flatMap { designs[0].failures([$0]).isEmpty ? $0 : nil }
@@ -191,7 +215,9 @@ package struct DesignRanking: Sendable {
       let limits =
         request.limits.filter { old in !(change + dropped).contains { $0.row == old.row } } + change
       let field = designs.filter { $0.isViable(limits) }
-      let winners = Self.leaders(of: field, limits).map(\.kind)
+      var changed = request
+      changed.limits = limits
+      let winners = Self.leaders(of: field, changed).map(\.kind)
       if winners.first == design.kind, !winners.contains(designs[0].kind) {
         return Alternative(design: design, limits: change, dropped: dropped)
       }

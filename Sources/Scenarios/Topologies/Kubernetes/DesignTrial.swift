@@ -52,6 +52,7 @@ package struct DesignTrial: Sendable {
     let normal = try DesignTrial(rollouts[0], writer, users: nil)
     let events =
       rollouts.dropFirst() + DesignEvent.outages(of: design, request)
+      + DesignEvent.smallOutages(of: design, in: normal.plan, request)
       + DesignEvent.clusterFaults(of: design, in: normal.plan, request)
     return try [normal]
       + events.map { event throws(PlanningError) in

@@ -27,11 +27,15 @@ extension DesignWriter {
     }
   }
 
-  /// Returns the routing that keeps calls to `service` in their region; nil if its own does.
+  /// Returns the routing that keeps calls to `service` near their callers; nil if its own does.
   package func routing(of service: PlannedApplication.Service) -> JSONNode? {
     let isLone = service.isStateful && service.replicas == 1
-    let hasOwn = service.keys["routing"]?.string ?? "any" != "any"
-    return hasOwn || isLone || service.replication != nil ? nil : "region"
+    let own = service.keys["routing"]?.string ?? "any"
+    if let wanted = request.routing, service.isCalled, !service.isStateful {
+      let routing = service.isEntry ? wanted.rawValue : "zone"
+      return [routing, "local"].contains(own) ? nil : .string(routing)
+    }
+    return own != "any" || isLone || service.replication != nil ? nil : "region"
   }
 
   var loads: [JSONNode] {

@@ -9,7 +9,7 @@ import FedsimSimKernel
 extension DesignWriter {
   /// A setting that today's design lacks, and that needs no other machines.
   package enum Change: Equatable, Sendable {
-    case balancer, regionalRouting, webhook, waves, skipAfter
+    case balancer, regionalRouting, closerRouting, webhook, waves, skipAfter
     /// These concern the service with the given index.
     case promotion(Int)
     case synchronous(Int)
@@ -21,7 +21,12 @@ extension DesignWriter {
     var found: [Change] = []
     let services = application.isFromFile ? application.services : []
     if design.workers.count > 1, services.contains(where: lacksBalancer) { found.append(.balancer) }
-    if services.contains(where: { $0.isCalled && routing(of: $0) != nil }), canKeepCallsLocal(plan)
+    if request.routing != nil, plan.kubernetes.allSatisfy(\.settings.hasZoneLabels) {
+      if application.services.contains(where: { $0.isCalled && routing(of: $0) != nil }) {
+        found.append(.closerRouting)
+      }
+    } else if services.contains(where: { $0.isCalled && routing(of: $0) != nil }),
+      canKeepCallsLocal(plan)
     {
       found.append(.regionalRouting)
     }
@@ -39,7 +44,10 @@ extension DesignWriter {
     }
     for (index, service) in services.enumerated() where service.isDatabase {
       let wanted = replication(of: index)
-      if wanted["promoteAfter"] != nil, service.promoteAfter == nil, request.promoteAfter == nil {
+      if wanted["promoteAfter"] != nil,
+        wanted["promoteAfter"]?.string
+          != (request.promoteAfter ?? service.promoteAfter).flatMap({ JSONNode.time($0).string })
+      {
         found.append(.promotion(index))
       }
       if wanted["synchronous"] != nil, !service.isSynchronous { found.append(.synchronous(index)) }
@@ -85,17 +93,23 @@ extension DesignWriter {
     {
       keys += ["globalBalancer": application.balancer]
     }
+    if changes.contains(.regionalRouting) || changes.contains(.closerRouting),
+      let routing = routing(of: service)
+    {
+      keys = keys.without("routing") + ["routing": routing]
+    }
     guard application.isFromFile else {
       let hasLabels = request.base.current?.kubernetes.allSatisfy(\.settings.hasZoneLabels) == true
       let sites = design.sizing.storage[index]?.sites ?? []
-      let count: JSONNode = ["replicas": .number(max(service.replicas, sites.count))]
+      let count: JSONNode = [
+        "replicas": .number(
+          max(service.replicas, design.sizing.regions.reduce(0) { $0 + $1.replicas[index] }))
+      ]
       return (hasLabels ? keys : keys.without("routing")) + wanted
         + (service.replication == .managed ? [:] : count)
         + (sites.isEmpty ? [:] : ["regions": .strings(sites.map(\.name))])
     }
-    if changes.contains(.regionalRouting), let routing = routing(of: service) {
-      keys = keys.without("routing") + ["routing": routing]
-    }
+
     if let time = wanted["promoteAfter"],
       request.promoteAfter != nil || changes.contains(.promotion(index))
     {

@@ -1,174 +1,185 @@
 import FedsimLayoutSearch
 import FedsimPlans
 import FedsimResults
+import FedsimScorecards
+import FedsimSimKernel
 
-/// Tries the designs of a plan for Kubernetes, and spends runs only where they can change the
-/// answer.
-///
-/// A design gets shortened trials for as long as it could win. Those that the verdict names then
-/// get all seeds, and finally whole trials. If those change the ranking, the same begins for the
-/// next.
-package struct KubernetesPlanner: Sendable {
+/// Ranks the designs of a plan for Kubernetes. Where one of its own choices fails a design, namely
+/// the routing or the time of a promotion, it tries another, and may begin again with that.
+package struct KubernetesPlanner<Failure: Error> {
   /// A scenario with the seeds that it needs.
   package typealias Work = (plan: Plan, seeds: [UInt64])
 
-  private struct Entry: Sendable {
-    let design: Design
-    var trials: [DesignTrial]
-    /// The result of each trial at its present length, and that of its whole run with the worst
-    /// seed.
-    var results: [TrialResult?]
-    var wholeResults: [TrialResult?]
+  private var schedule: TrialSchedule
+  private let seeds: [UInt64]
+  private let simulate: (PlanningStage, [Work]) throws(Failure) -> [[SeedResult]]
+  private let outcome: (Plan, [SeedResult]) -> Outcome
+  private var request: KubernetesRequest { schedule.request }
+
+  /// `simulate` returns the runs for each item of work, and `outcome` combines runs.
+  package init(
+    _ request: KubernetesRequest, seeds: [UInt64],
+    outcome: @escaping (Plan, [SeedResult]) -> Outcome,
+    simulate: @escaping (PlanningStage, [Work]) throws(Failure) -> [[SeedResult]]
+  ) throws(PlanningError) {
+    (schedule, self.seeds) = (try TrialSchedule(request), seeds)
+    (self.simulate, self.outcome) = (simulate, outcome)
   }
 
-  /// One trial to simulate.
-  private struct Step: Sendable {
-    let entry: Int
-    let index: Int
-    let trial: DesignTrial
-    let seeds: [UInt64]
-    var isConfirmation: Bool = false
-  }
-
-  private let request: KubernetesRequest
-  private var entries: [Entry]
-
-  package init(_ request: KubernetesRequest) throws(PlanningError) {
-    self.request = request
-    entries = try Design.candidates(for: request, request.application).map {
-      design throws(PlanningError) in
-      let trials = try DesignTrial.all(of: design, request)
-      return Entry(
-        design: design, trials: trials, results: trials.map { _ in nil },
-        wholeResults: trials.map { _ in nil })
-    }
-  }
-
-  /// The shortest run of every trial.
-  package var plans: [Plan] { entries.flatMap(\.trials).map(\.runs[0].plan) }
   /// Every scenario that the plan could need. Shards simulate these, since they see no results.
-  package var possiblePlans: [Plan] { entries.flatMap(\.trials).flatMap(\.runs).map(\.plan) }
+  package var possiblePlans: [Plan] {
+    let routed = request.withCloserRouting
+    let others = routed + ([request] + routed).compactMap(\.withFasterPromotion)
+    var seen: Set<String> = []
+    return ([schedule] + others.compactMap { try? TrialSchedule($0) }).flatMap(\.trials).flatMap(
+      \.runs
+    ).map(\.plan)
+      .filter { seen.insert($0.document).inserted }
+  }
 
-  /// Ranks the designs. `simulate` returns the runs for each item, and `outcome` combines runs.
-  package mutating func ranking<Failure>(
-    seeds: [UInt64], simulate: ([Work]) throws(Failure) -> [[SeedResult]],
-    outcome: (Plan, [SeedResult]) -> Outcome
-  ) throws(Failure) -> DesignRanking {
-    var due = entries.indices.flatMap { nextRound(of: $0, seeds: [seeds[0]]) }
+  /// Ranks the designs. With `finishesAll`, those that have not failed get whole trials afterward,
+  /// which does not change the recommendation.
+  package mutating func ranking(finishesAll: Bool) throws(Failure) -> DesignRanking {
+    let first = try search()
+    while finishesAll, case let steps = schedule.remainingSteps(seeds: seeds), !steps.isEmpty {
+      schedule = try running(steps, of: schedule, .others)
+    }
+    var ranking = DesignRanking(schedule.assessments, request, winner: first.recommended?.kind)
+    ranking.passingPromotion = first.passingPromotion
+    return ranking
+  }
+
+  private mutating func search() throws(Failure) -> DesignRanking {
+    schedule = try running(schedule.nextRounds(seeds: [seeds[0]]), of: schedule, .search)
+    var hasTriedRouting = false
+    var promotion: (kind: Design.Kind, time: SimDuration)??
     while true {
-      for (step, runs) in zip(due, try simulate(due.map { ($0.trial.plan, $0.seeds) })) {
-        let before = entries[step.entry].results[step.index]
-        let isSameLength = !step.isConfirmation && before?.trial.stage == step.trial.stage
-        let all = (isSameLength ? before?.outcome.runs ?? [] : []) + runs
-        let result = TrialResult(step.trial, outcome(step.trial.plan, all))
-        if step.isConfirmation {
-          entries[step.entry].wholeResults[step.index] = result
-        } else {
-          entries[step.entry].results[step.index] = result
-          if result.isWhole { entries[step.entry].wholeResults[step.index] = nil }
+      var ranking = DesignRanking(schedule.assessments, request)
+      let next = schedule.steps(after: ranking, seeds: seeds)
+      var revised: KubernetesRequest?
+      if !hasTriedRouting,
+        let design = designForRouting(in: ranking, isSearching: next?.stage == .search)
+      {
+        hasTriedRouting = true
+        revised = try betterRouting(for: design)
+      }
+      if revised == nil, promotion == nil, next?.stage != .search {
+        promotion = .some(try passingPromotion(in: ranking))
+        if let time = promotion??.time, prefersPromotion(within: time, to: ranking) {
+          revised = request.withFasterPromotion
         }
       }
-      let ranking = DesignRanking(entries.map(assessment), request)
-      due = steps(after: ranking, seeds: seeds)
-      if due.isEmpty { return ranking }
-    }
-  }
-
-  private func assessment(of entry: Entry) -> DesignAssessment {
-    DesignAssessment(
-      entry.design,
-      zip(entry.results, entry.wholeResults).compactMap { own, whole in own.map { ($0, whole) } },
-      skipped: zip(entry.trials, entry.results).filter { $1 == nil }.map(\.0), request)
-  }
-
-  /// Returns what `ranking` needs next before it can be trusted; empty if nothing.
-  private func steps(after ranking: DesignRanking, seeds: [UInt64]) -> [Step] {
-    func steps(_ designs: [DesignAssessment?], _ each: (Int) -> [Step]) -> [Step] {
-      entries.indices.filter { index in designs.contains { $0?.kind == entries[index].design.kind }
+      if let other = revised.flatMap({ try? TrialSchedule($0) }) {
+        schedule = other
+        return try search()
       }
-      .flatMap(each)
+      ranking.passingPromotion = promotion ?? nil
+      guard let next else { return ranking }
+      schedule = try running(next.steps, of: schedule, next.stage)
     }
-    func firstSeed(_ entry: Int) -> [Step] { nextRound(of: entry, seeds: [seeds[0]]) }
-    let today = ranking.designs.first { $0.kind == .current }
-    let best = contenders(in: ranking) + [today].compactMap(\.self)
-    // The best of each topology needs only the trials that give it a figure in each row.
-    let others = Design.Topology.allCases.flatMap { topology in
-      DesignRanking.leaders(
-        of: ranking.viable.filter { $0.design.topology == topology }, request.limits)
-    }.filter { other in !best.contains { $0.kind == other.kind } }
-    let search =
-      steps(best, firstSeed) + steps(others) { nextRound(of: $0, seeds: [seeds[0]], upTo: 1) }
-    guard search.isEmpty else { return search }
-    let named: [DesignAssessment?] =
-      ranking.viable.isEmpty
-      ? ranking.nearMisses : [ranking.designs[0], ranking.rival, ranking.alternative?.design]
-    let stages: [() -> [Step]] = [
-      { steps(named, firstSeed) },
-      { steps(named + ranking.tooCloseToCall) { nextRound(of: $0, seeds: seeds) } },
-      { steps(named + [today], confirmations) },
-    ]
-    return stages.lazy.map { $0() }.first { !$0.isEmpty } ?? []
   }
 
-  /// Returns the designs that could still be the best of all.
-  private func contenders(in ranking: DesignRanking) -> [DesignAssessment] {
-    let viable = ranking.viable
-    // The advice on what to relax needs the figures of all designs.
-    guard !viable.isEmpty else { return ranking.designs.filter { !$0.staysDown } }
-    let best = DesignRanking.leaders(of: viable, request.limits)
-    // A design that is not tried further must not be what keeps another from winning.
-    let covered = DesignRanking.leaders(of: viable.filter(\.isCovered), request.limits)
-    if best.allSatisfy(\.isCovered), best.map(\.kind) != covered.map(\.kind) { return viable }
-    return best
+  private func running(
+    _ steps: [TrialSchedule.Step], of schedule: TrialSchedule, _ stage: PlanningStage
+  ) throws(Failure) -> TrialSchedule {
+    var schedule = schedule
+    for (step, runs) in zip(steps, try simulate(stage, steps.map { ($0.trial.plan, $0.seeds) })) {
+      schedule.record(runs, of: step, outcome: outcome)
+    }
+    return schedule
   }
 
-  /// Returns the next shortened runs of a design. The trials that it is most likely to lose come
-  /// first, so that it can stop early.
-  private func nextRound(of entry: Int, seeds: [UInt64], upTo last: Int = 2) -> [Step] {
-    let (design, trials, results) = (
-      entries[entry].design, entries[entry].trials, entries[entry].results
+  /// Returns the shortened trials of one design under another request; nil if that lacks it.
+  private func probe(
+    _ kind: Design.Kind, _ other: KubernetesRequest, _ stage: PlanningStage,
+    chosen: (DesignEvent) -> Bool = { _ in true }
+  ) throws(Failure) -> DesignAssessment? {
+    guard var schedule = try? TrialSchedule(other, only: kind, chosen: chosen) else { return nil }
+    while case let steps = schedule.nextRounds(seeds: seeds), !steps.isEmpty {
+      schedule = try running(steps, of: schedule, stage)
+    }
+    return schedule.assessments.first
+  }
+
+  // MARK: The routing
+
+  private static func dependsOnRouting(_ result: TrialResult) -> Bool {
+    result.trial.event.extent <= .zone
+  }
+
+  /// Returns a design whose RTO is decided by the loss of a zone or a node, and which could win
+  /// otherwise: the usual answer, or any other if none passes.
+  private func designForRouting(in ranking: DesignRanking, isSearching: Bool) -> DesignAssessment? {
+    guard let rto = request.limit(on: .callDowntime) else { return nil }
+    let usual: Design.Kind = request.base.survives == .zone ? .oneRegion : .flux
+    return ranking.designs.first { design in
+      let (small, large) = (
+        design.judgedDowntime(where: Self.dependsOnRouting),
+        design.judgedDowntime { !Self.dependsOnRouting($0) }
+      )
+      guard small > max(rto.value, large), !design.kind.usesTodaysMachines else { return false }
+      return design.kind == usual && large <= rto.value && design.failures(request.limits) == [rto]
+        || ranking.viable.isEmpty && !isSearching
+    }
+  }
+
+  /// Returns the request with the first routing that meets the RTO, or else with the one that gets
+  /// clearly nearest to it; nil if none helps.
+  private func betterRouting(for design: DesignAssessment) throws(Failure) -> KubernetesRequest? {
+    var best: (request: KubernetesRequest?, downtime: Int64) = (
+      nil, design.judgedDowntime(where: Self.dependsOnRouting)
     )
-    let busiest =
-      design.sizing.primarySites.first ?? request.mostCentral(of: design.workers.map(\.site))
-    let first = trials.firstIndex {
-      $0.kind == .outage
-        && ($0.event.lost.contains { $0 == busiest } || request.base.survives == .zone)
+    for other in request.withCloserRouting {
+      let tried = try probe(design.kind, other, .routing) { $0.extent <= .zone }
+      let downtime = tried?.judgedDowntime(where: Self.dependsOnRouting) ?? .max
+      if downtime <= request.limit(on: .callDowntime)?.value ?? 0 { return other }
+      if downtime < best.downtime / 5 * 4 { best = (other, downtime) }
     }
-    func round(_ index: Int) -> Int {
-      let event = trials[index].event
-      if results[index] != nil, seeds.count > 1 { return 0 }
-      // The verdict gives the writes that a partition strands for every design.
-      let strands = event.isolated.contains(where: design.sizing.primarySites.contains)
-      if index == 0 || index == first || strands { return 0 }
-      let hitsHub =
-        design.kind.hasHub && (event.lost == design.controlSites || event.name == "lose-hub")
-      return event.name == "break-cluster" || event.kind == .badRollout || hitsHub ? 1 : 2
-    }
-    let open = trials.indices.filter {
-      results[$0]?.isSettled != true || results[$0]?.outcome.runs.count ?? 0 < seeds.count
-    }
-    let next = open.map(round).min()
-    return open.filter { round($0) == next && round($0) <= last }.map { index in
-      guard let result = results[index] else {
-        return Step(entry: entry, index: index, trial: trials[index], seeds: seeds)
-      }
-      var (trial, known) = (result.trial, result.outcome.runs.map(\.seed))
-      if !result.isSettled { trial.stage += 1 }
-      let missing = seeds.filter { !known.contains($0) }
-      return Step(
-        entry: entry, index: index, trial: trial, seeds: (result.isSettled ? [] : known) + missing)
-    }
+    return best.request
   }
 
-  /// Returns the whole runs that a design lacks, each with the worst seed of its shortened trial.
-  private func confirmations(of entry: Int) -> [Step] {
-    entries[entry].results.enumerated().compactMap { index, result in
-      guard let result, !result.isWhole,
-        entries[entry].wholeResults[index]?.outcome.runs[0].seed != result.worstSeed
-      else { return nil }
-      return Step(
-        entry: entry, index: index, trial: result.trial.whole, seeds: [result.worstSeed],
-        isConfirmation: true)
+  // MARK: The promotion
+
+  /// Returns today's design or the usual federation, if it passes with a faster promotion.
+  private func passingPromotion(in ranking: DesignRanking) throws(Failure) -> (
+    kind: Design.Kind, time: SimDuration
+  )? {
+    guard let other = request.withFasterPromotion, let time = other.fasterPromotion else {
+      return nil
     }
+    for kinds in [[Design.Kind.current, .adjusted], [.flux]] {
+      let own = ranking.designs.filter { kinds.contains($0.kind) }
+      let waits = own.contains { design in
+        design.trials.contains(where: \.hasPromotion)
+          && design.failures(request.limits).allSatisfy {
+            [.callDowntime, .clusterFaultDowntime].contains($0.row)
+          }
+      }
+      guard waits, !own.contains(where: { $0.isViable(request.limits) }), let kind = kinds.last
+      else { continue }
+      if try probe(kind, other, .promotion)?.isViable(request.limits) == true {
+        return (kind, time)
+      }
+    }
+    return nil
   }
+
+  /// Returns whether the planner's own time for a promotion is all that would make somebody who has
+  /// asked for managed control planes run a stretched one.
+  private func prefersPromotion(within time: SimDuration, to ranking: DesignRanking) -> Bool {
+    request.promoteAfter == nil
+      && request.application.services.allSatisfy { $0.promoteAfter == nil }
+      && time >= KubernetesRequest.quickestRunbook && ranking.viable.first?.kind == .stretched
+      && ranking.designs[0].design.controlSites.contains(where: request.isManaged(at:))
+  }
+}
+
+/// What a plan is simulating. The raw values are the words of its progress.
+package enum PlanningStage: String, Sendable {
+  case search = "short trials"
+  case routing = "other routings"
+  case promotion = "a faster promotion"
+  case seeds = "further seeds"
+  case whole = "whole outages"
+  case others = "the other designs"
 }

@@ -9,6 +9,9 @@ import FedsimSimKernel
 package struct KubernetesRequest: Sendable {
   package enum Balancer: String, CaseIterable, Sendable { case dns, anycast }
 
+  /// The assumed promotion of a managed database. The planner never recommends a faster one.
+  static let quickestRunbook: SimDuration = .seconds(120)
+
   /// The users, the sites, the outage to survive and the price of traffic between regions.
   @Indirect package private(set) var base: PlanningRequest
   /// The workers that carry the load in normal operation.
@@ -27,6 +30,10 @@ package struct KubernetesRequest: Sendable {
   package var keepsUsers: Bool = true
   package var prices: InfrastructurePrices = InfrastructurePrices()
   package var limits: [DesignLimit] = []
+  /// The routing that the planner has given all proposed designs for the RTO; nil for their own.
+  package internal(set) var routing: ServicePlan.Routing?
+  /// A promotion that the planner assumes in place of any slower one; nil for none.
+  package internal(set) var fasterPromotion: SimDuration?
 
   /// Sorts the users and the sites, so that their order on the command line has no effect.
   package init(_ base: PlanningRequest, nodes: Int) {
@@ -65,6 +72,43 @@ package struct KubernetesRequest: Sendable {
   }
 
   package func limit(on row: ScoreRow) -> DesignLimit? { limits.first { $0.row == row } }
+
+  /// The same request with each routing that avoids dead pods sooner, the least intrusive first.
+  /// Kubernetes itself stops using them within a few minutes, so a longer RTO needs none.
+  var withCloserRouting: [KubernetesRequest] {
+    guard limit(on: .callDowntime)?.value ?? .max < 300_000_000_000, routing != .local else {
+      return []
+    }
+    return (routing == nil ? [ServicePlan.Routing.zone, .local] : [.local]).map {
+      var request = self
+      request.routing = $0
+      return request
+    }
+  }
+
+  /// The same request with the latest promotion that its limits allow, given their margin and 5 s
+  /// for the callers; nil if no assumed promotion is later than that.
+  var withFasterPromotion: KubernetesRequest? {
+    let limit = [.callDowntime, .clusterFaultDowntime].compactMap { self.limit(on: $0)?.value }
+      .min()
+    guard let limit, fasterPromotion == nil else { return nil }
+    let time = SimDuration.seconds((limit / 1_200_000_000 - 5) / 10 * 10)
+    guard time > .zero,
+      application.services.contains(where: { $0.isDatabase && promotion(of: $0) ?? .zero > time })
+    else { return nil }
+    var request = self
+    request.fasterPromotion = time
+    return request
+  }
+
+  /// Returns the time until somebody promotes a replica of `service`; nil if it needs nobody.
+  func promotion(of service: PlannedApplication.Service) -> SimDuration? {
+    guard let kind = service.replication, kind != .quorum else { return nil }
+    let time =
+      promoteAfter ?? service.promoteAfter
+      ?? (kind == .managed ? Self.quickestRunbook : .seconds(300))
+    return min(time, fasterPromotion ?? time)
+  }
 
   /// Returns whether one outage of the kind to survive can hit both sites.
   func failTogether(_ one: Site, _ other: Site) -> Bool {

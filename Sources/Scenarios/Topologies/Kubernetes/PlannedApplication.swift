@@ -28,6 +28,8 @@ package struct PlannedApplication: Sendable {
     var promoteAfter: SimDuration?
     /// The sites of its volumes in the file, beginning with the first replica's; empty for none.
     var sites: [Site] = []
+    /// The site of each of its replicas in the file.
+    var replicaSites: [Site] = []
     /// The limit of its own pod autoscaler; nil if it has none.
     package var maxReplicas: Int?
 
@@ -126,7 +128,7 @@ package struct PlannedApplication: Sendable {
     }
     let assumed: [(isAssumed: Bool, clause: String)] = [
       (request.utilization == nil, "pods are 60% busy (--utilization)"),
-      (request.database == nil, "there is no database (--database)"),
+
       (request.connection == nil, "clients keep no connections (--clients)"),
     ]
     caveats = assumed.filter(\.isAssumed).map(\.clause)
@@ -227,11 +229,17 @@ extension PlannedApplication.Service {
       maxReplicas: own.maxReplicas)
     guard own.hasVolumes else { return }
     let order = own.regions.isEmpty ? Array(plan.regions.indices) : own.regions
-    let used = plan.kubernetes.flatMap { cluster in
-      order.filter {
+    let used = plan.kubernetes.flatMap { cluster -> [Int] in
+      let workload = cluster.services[index]
+      let regions = order.filter {
         own.mayRun(in: $0, of: cluster.group) && plan.workerCount(of: cluster, in: $0) > 0
-      }.prefix(cluster.services[index].replicas)
+      }
+      guard workload.replicasByRegion.isEmpty, !regions.isEmpty else {
+        return regions.flatMap { Array(repeating: $0, count: workload.replicasByRegion[$0]) }
+      }
+      return (0..<workload.replicas).map { regions[$0 % regions.count] }
     }
+    replicaSites = used.map { plan.sites[$0] }
     let first = own.regions.prefix(1).filter(used.contains)
     sites = (own.isManaged ? own.regions : first + used).map { plan.sites[$0] }.withoutRepeats
   }

@@ -33,11 +33,14 @@ struct QueueMonitor: Sendable {
   private var byteRates: IndexedTable<ClusterID, Double>
   /// The counts of each load at the last sample.
   private var sampled: IndexedTable<LoadIndex, (offered: Int64, completed: Int64)>
+  /// An upper estimate of the bytes that one request of each load moves.
+  private let requestSizes: IndexedTable<LoadIndex, Double>
   /// The loads of each cluster that has any.
   private let clients: [(cluster: ClusterID, loads: [LoadIndex])]
 
   /// `clusters` gives the cluster that each load uses.
-  init(clusterCount: Int, clusters: IndexedTable<LoadIndex, ClusterID>) {
+  init(clusterCount: Int, clusters: IndexedTable<LoadIndex, ClusterID>, loads: [LoadPlan]) {
+    requestSizes = IndexedTable(loads.map(Self.requestBytes))
     overloads = IndexedTable(repeating: OverloadMeter(), count: clusterCount)
     totals = IndexedTable(
       repeating: .init(time: .zero, offered: 0, completed: 0), count: clusterCount)
@@ -71,7 +74,7 @@ struct QueueMonitor: Sendable {
         defer { sampled[load] = (counts.offered, counts.completed) }
         bytes +=
           Double(counts.offered - sampled[load].offered)
-          * Self.requestBytes(of: context.loads[load].plan)
+          * requestSizes[load]
         guard
           absent.isEmpty
             || context.loads[load].endpoints.firstKnown(where: { !absent.contains($0) }) != nil

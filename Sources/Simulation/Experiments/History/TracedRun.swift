@@ -22,6 +22,7 @@ package final class TracedRun {
   package init(plan: Plan, seed: UInt64, tracesSystem: Bool = false) throws(ExperimentError) {
     simulation = try Simulation(plan: plan, seed: seed)
     simulation.observers.traced = []
+    simulation.observers.tracesSystem = tracesSystem
     simulation.system.engine.tracesSystem = tracesSystem
   }
 

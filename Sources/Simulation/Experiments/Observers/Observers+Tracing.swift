@@ -7,14 +7,14 @@ import FedsimSimKernel
 
 // The observations that a traced run passes on as events.
 extension Observers {
-  @inline(never) mutating func recordForTrace(_ observation: EngineObservation, _ engine: Engine) {
+  @inline(never) mutating func recordForTrace(_ observation: EngineObservation) {
     switch observation {
     case .raft(let member, let activity): traced?.append(.raft(member, activity))
     case .timeline(let event): traced?.append(.timeline(event))
     case .roleChanged(let member, let change, _): traced?.append(.roleChanged(member, change))
     case .reachableLeaderChanged(let cluster, let leader):
       traced?.append(.leaderChanged(cluster, leader))
-    case _ where !engine.tracesSystem: break
+    case _ where !tracesSystem: break
     case .count(let metric, let labels, let value), .sample(let metric, let labels, let value):
       trace(.measured(metric, labels, value))
     case .custom(let event as SystemEvent): trace(event)
@@ -25,11 +25,13 @@ extension Observers {
     }
   }
 
-  @inline(never) mutating func recordForTrace(_ observation: RunObservation, _ engine: Engine) {
-    func group(_ index: Int) -> ClusterID { ClusterID(engine.plan.kubernetes[index].group) }
+  @inline(never) mutating func recordForTrace(
+    _ observation: RunObservation, _ context: ClientContext
+  ) {
+    func group(_ index: Int) -> ClusterID { ClusterID(context.engine.plan.kubernetes[index].group) }
     switch observation {
     case .read(let key, let staleness, let member, _, let region) where staleness.age > .zero:
-      trace(.staleRead(key, staleness, in: engine.cluster(of: member), region: region))
+      trace(.staleRead(key, staleness, in: context.engine.cluster(of: member), region: region))
     case .callsEnded(let calls):
       for call in calls {
         guard case .failed(let failure) = call.outcome else { continue }

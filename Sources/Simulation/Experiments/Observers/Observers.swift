@@ -14,6 +14,8 @@ struct Observers: Sendable {
 
   /// The events that a trace has not taken yet; nil if the run is not traced.
   var traced: [RunEvent]?
+  /// A copy of `Engine.tracesSystem`, because reading that here would copy the engine.
+  var tracesSystem: Bool = false
   private var records: RunRecords = RunRecords()
   private var clusters: ClusterMetrics
   private var clients: ClientMetrics
@@ -49,12 +51,14 @@ struct Observers: Sendable {
         RolloutObserver(stepNames: plan.steps.map(\.text)), KubernetesRecorder(plan, group: hub)
       )
     }
-    queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
+    queues = QueueMonitor(
+      clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters),
+      loads: context.loads.map(\.plan))
   }
 
   mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
     let now = context.now
-    if context.engine.tracesSystem { recordForTrace(observation, context.engine) }
+    if tracesSystem { recordForTrace(observation, context) }
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request):
@@ -100,12 +104,10 @@ struct Observers: Sendable {
     case .kubernetesBegan(let cluster, let objects):
       let plan = context.engine.plan
       kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))
-      if context.engine.tracesSystem { kubernetes[cluster].recorder.traced = [] }
+      if tracesSystem { kubernetes[cluster].recorder.traced = [] }
     case .kubernetes(let cluster, let report):
       kubernetes[cluster].consume(report, context.engine)
-      guard context.engine.tracesSystem else { return }
-      for event in kubernetes[cluster].recorder.traced ?? [] { trace(event) }
-      kubernetes[cluster].recorder.traced = []
+      if tracesSystem { traceMeasurements(of: cluster) }
     case .controlPlaneSampled(let cluster, let state): kubernetes[cluster].record(state, at: now)
     case .deliveryBlocked(let blocked):
       for case (let cluster?, let blocker) in blocked {
@@ -118,7 +120,7 @@ struct Observers: Sendable {
   mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
-    if traced != nil { recordForTrace(observation, engine) }
+    if traced != nil { recordForTrace(observation) }
     if isClosing { markUnrecovered(observation, engine.plan) }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
@@ -146,6 +148,11 @@ struct Observers: Sendable {
       hubRollouts = hub
     default: break
     }
+  }
+
+  @inline(never) private mutating func traceMeasurements(of cluster: Int) {
+    for event in kubernetes[cluster].recorder.traced ?? [] { trace(event) }
+    kubernetes[cluster].recorder.traced = []
   }
 
   /// Marks the duration in `observation`, which the end of the run has cut short, if it is a harm.
@@ -193,7 +200,7 @@ struct Observers: Sendable {
     nextSample = context.now + Self.sampleInterval
     queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance)
     federation.sampleLag(context)
-    if context.engine.tracesSystem { trace(.sampled) }
+    if tracesSystem { trace(.sampled) }
   }
 
   /// Closes all measurements at `end`, and returns the result of the run.
