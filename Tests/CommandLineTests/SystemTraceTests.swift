@@ -29,6 +29,19 @@ final class SystemTraceTests: XCTestCase {
     }
   }
 
+  func testAWatchThatHasTimedOutIsNotCalledUndetected() throws {
+    let scenario = """
+      duration: 120s
+      regions: [us-east-1, eu-west-1]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: peerWatch }
+      load: [{ from: us-east-1, operation: put, arrivals: { fixed: 1/s } }]
+      faults: [{ at: 20s, for: 70s, kind: partition, isolate: eu-west-1 }]
+      """
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario, ["--at", "25s"]))
+    XCTAssertTrue(trace.conclusion.hasSuffix("attempts to connect."), trace.conclusion)
+  }
+
   func testAHubWithoutAnotherClusterIsNotBlamedForItsToleration() throws {
     let scenario = """
       duration: 90s

@@ -45,6 +45,18 @@ final class KubernetesPlannerTests: XCTestCase {
     }
   }
 
+  func testNewClustersKeepTodaysReleaseUnlessItCannotLeaveADeadAPIServer() throws {
+    for (today, proposed) in [(19, KubernetesVersion.measured.minor), (20, 20)] {
+      let text = "kubernetes: {controlPlane: aws:us-east-1, nodes: 3, version: '1.\(today)'}"
+      var base = request([0, 3]).base
+      base.current = ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml").plan
+      for (kind, plan) in try normalPlans(KubernetesRequest(base, nodes: 3)) {
+        XCTAssertEqual(
+          plan.kubernetes[0].settings.version.minor, kind.usesTodaysMachines ? today : proposed)
+      }
+    }
+  }
+
   func testDesignsSkipRenewalsOnlyIfTheCurrentScenarioAllowsIt() throws {
     let text = "kubernetes: {controlPlane: aws:us-east-1, nodes: 300}"
     for (overrides, isManaged) in [([], false), (["skipIdleHeartbeats=false"], true)] {

@@ -82,6 +82,11 @@ extension FederationAgent {
     set { limits.isCounting = newValue }
   }
 
+  /// Returns whether the mirror of `source` has asked for a watch, and has no answer yet.
+  package func isOpeningWatch(of source: ClusterID) -> Bool {
+    mirror(of: source).map { mirrors[$0].reflector.phase == .opening } ?? false
+  }
+
   /// Returns whether the mirror of `source` has a connection that has not failed.
   public func hasConnection(to source: ClusterID) -> Bool {
     mirror(of: source).map { mirrors[$0].hasConnection } ?? false

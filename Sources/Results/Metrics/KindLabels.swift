@@ -110,6 +110,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case writeRoundTrips
   /// A lost packet is being retransmitted, and holds up the changes behind it.
   case retransmission
+  /// The request that opens a watch was lost, and is repeated at growing intervals.
+  case connectRetry
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart }

@@ -46,6 +46,7 @@ extension LagCause {
       RootCause("an agent waiting for a commit that was lost in an election", .requestTimeout)
     case .retryBackoff: RootCause("the hub's backoff after failed calls", .retryBackoff)
     case .reconnectBackoff: RootCause("the backoff before a watch reconnects", .watchBackoff)
+    case .connectRetry: RootCause("the growing wait between attempts to connect", nil)
     case .deadStream: RootCause("a dead watch stream that is not yet detected", .streamDeadAfter)
     case .relist: RootCause("agents fetching full lists", .keyCount)
     case .listInterval: RootCause("the interval between full lists", .listEvery)

@@ -100,7 +100,7 @@ extension DesignReport {
       let assumed = design.trials[0].trial.plan.services.compactMap(\.promoteAfter).max()?
         .nanoseconds
     else { return [] }
-    let first = "It assumes a manual promotion after \(time(assumed))"
+    let first = "The plan assumes a manual promotion after \(time(assumed))"
     guard assumed < request.outage.nanoseconds else {
       return [first + ", which --outage does not outlast."]
     }

@@ -21,7 +21,12 @@ extension DesignReport {
           + "--matrix, or use --survive zone."
         : reason
           ?? (hasLonePod ? nil : "Try a longer --outage, in which a slow recovery can finish.")
-      return ["No design serves its users again during the loss of a \(domain).", advice]
+      let extent: DesignEvent.Extent = request.base.survives == .zone ? .zone : .site
+      let isAsked =
+        designs[0].worstTrial { $0.kind == .outage && $0.extent == extent }?.card[.callDowntime]?
+        .value == nil
+      let outage = isAsked ? "the loss of a \(domain)" : "every outage"
+      return ["No design serves its users again during \(outage).", advice]
         .compactMap(\.self) + remedies
     }
     let advice = ranking.nearMisses.map { design in

@@ -27,13 +27,18 @@ extension DesignReport {
         (2, promotionSentence), (2, caveats),
       ]
     }
+    // A limit on a row that nobody has asked about is seldom a reason to choose another design.
+    let isRemote = alternative?.limits.contains {
+      ![.callDowntime, .cost].contains($0.row) && request.limit(on: $0.row) == nil
+    }
     return [
       (0, [recommendation(of: best), worstOutageSentence] + routingSentence),
       (2, reason(for: best)),
       (1, passingPromotion + synchronyAdvice + regressions), (5, todaysDesign), (1, dataSentence),
       (3, promotionSentence), (3, splitBrainSentence),
       (4, weaknesses(of: best) + replicationSentences),
-      (6, standbyChoice), (7, caveats), (6, alternativeSentence), (8, toolChoice),
+      (6, standbyChoice), (7, caveats), (isRemote == true ? .max : 6, alternativeSentence),
+      (8, toolChoice),
       (.max, [pricedSentence] + requirements(metBy: best) + sizingSentences),
     ]
   }
@@ -72,11 +77,14 @@ extension DesignReport {
     return ["That needs `routing: \(routing.rawValue)` (\(field)), so that calls avoid dead pods."]
   }
 
-  /// The outages after which the recommended design is clearly worse off than today's.
+  /// The outages from which today's design recovers clearly better than the recommended one.
   private var regressions: [String] {
     guard let today = designs.dropFirst().first(where: { $0.kind == .current }) else { return [] }
+    let survived = today.trials.filter {
+      $0.trial.kind != .badRollout && $0.card[.callDowntime]?.value != nil
+    }
     return [ScoreRow.callDowntime, .dataLoss].compactMap { row in
-      let worse = today.trials.filter { $0.trial.kind != .badRollout }.compactMap {
+      let worse = survived.compactMap {
         old -> (title: String, figures: [ScoreFigure?])? in
         let figures = [designs[0], today].map { design in
           design.trials.filter { $0.trial.title == old.trial.title }.map { $0.card[row] }.reduce(
@@ -284,9 +292,7 @@ extension DesignReport {
         designs[0].judgedValue(of: limit.row) ?? 0 > limit.value,
         let least = higher.min()
       else { return option }
-      return
-        "an \(limit.option) below \(time(least / 1_000_000_000 * 1_000_000_000)), such as "
-        + "\(limit.valueText)"
+      return "an RTO below \(time(least / 1_000_000_000 * 1_000_000_000)) (\(option))"
     }
     let changes =
       (options.isEmpty ? [] : ["with " + options.listed])
@@ -305,11 +311,14 @@ extension DesignReport {
   private var caveats: [String] {
     let proposed = designs.first { !$0.kind.usesTodaysMachines && $0.design.workers.count > 1 }
     let shown = designs[0].kind.usesTodaysMachines ? proposed ?? designs[0] : designs[0]
+    let added = DesignWriter(shown.design, request).caveats
+    let isOwn = shown.kind == designs[0].kind
     let clauses =
-      request.application.caveats + DesignWriter(shown.design, request).caveats
+      request.application.caveats + (isOwn ? added : [])
       + (designs[0].kind == .standby ? ["operators scale up after 2 min"] : [])
     let isExcusing = designs[0].trials.contains(where: \.trial.excusesUsers)
     return (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
+      + (isOwn || added.isEmpty ? [] : ["The other designs assume that \(added.listed)."])
       + (isExcusing ? ["Users in an isolated region do not count if they need the database."] : [])
   }
 }

@@ -74,13 +74,16 @@ package struct DesignRanking: Sendable {
     }
   }
 
-  /// The best design with the other answer to the question of stretching or federating. If all of
-  /// those fail, it is the usual one for that answer. It is nil if the plan has only one design.
+  /// The design with the other answer to the question of stretching or federating: the stretched
+  /// one if it could pass, or else the best. If all fail, it is the usual one for that answer. It
+  /// is nil if the plan has only one design.
   package var rival: DesignAssessment? {
     let federates = designs[0].design.topology == .independent
     let others = designs.filter { ($0.design.topology == .independent) != federates }
-    return others.first { $0.isViable(request.limits) }
-      ?? others.first { $0.kind == (federates ? .stretched : .flux) } ?? others.first
+    let viable = others.filter { $0.isViable(request.limits) }
+    return viable.first { $0.kind == .stretched } ?? viable.first ?? others.first {
+      $0.kind == (federates ? .stretched : .flux)
+    } ?? others.first
       ?? designs.dropFirst().first
   }
 

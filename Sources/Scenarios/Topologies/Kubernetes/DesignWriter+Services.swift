@@ -48,8 +48,9 @@ extension DesignWriter {
 
   /// Clauses on what this design has to change about the services of the current scenario.
   package var caveats: [String] {
-    guard application.isFromFile, !design.kind.usesTodaysMachines else { return [] }
-    var clauses: [String] = []
+    guard !design.kind.usesTodaysMachines else { return [] }
+    var clauses = upgradesKubernetes ? ["Kubernetes is upgraded"] : []
+    guard application.isFromFile else { return clauses }
     if design.workers.count > 1,
       application.services.contains(where: { $0.isEntry && $0.keys["globalBalancer"] == nil })
     {

@@ -64,15 +64,21 @@ package struct DesignWriter {
     return pool.nodes - (design.kind == .stretched ? 1 : 3)
   }
 
+  /// Whether today's Kubernetes is so old that its nodes stay with a dead API server for 15 min.
+  /// New clusters do not get such a release, with which none would survive the loss of a zone.
+  var upgradesKubernetes: Bool {
+    request.base.current?.kubernetes.first?.settings.version.connectionTimeout ?? .zero
+      > KubernetesVersion.measured.connectionTimeout
+  }
+
   private func clusters(isFull: Bool) -> JSONNode {
     let ownClusters = current["kubernetes"].map { $0.elements ?? [$0] } ?? []
     guard !design.kind.usesTodaysMachines else { return currentClusters(ownClusters) }
+    let kept =
+      (upgradesKubernetes ? [] : ["version"]) + ["maxPods", "podStart"]
+      + (request.hasSharedMachines ? ["distribution"] : [])
     let shared =
-      JSONNode.object(
-        (["version", "maxPods", "podStart"] + (request.hasSharedMachines ? ["distribution"] : []))
-          .compactMap { key in
-            ownClusters.first?[key].map { (key, $0) }
-          })
+      JSONNode.object(kept.compactMap { key in ownClusters.first?[key].map { (key, $0) } })
       + ["podsPerNode": .number(podsPerNode)]
       + (request.hasSharedMachines ? ["podsOnControlPlane": .bool(true)] : [:])
     guard design.kind.hasSeveralClusters else {

@@ -170,7 +170,7 @@ struct LagSampler: Sendable {
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
       // Once the watch has timed out, the silence is that of an attempt to reconnect.
-      return transport.agents[to].hasConnection(to: from) ? .deadStream : .reconnectBackoff
+      return transport.agents[to].isOpeningWatch(of: from) ? .connectRetry : .deadStream
     case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
     }
