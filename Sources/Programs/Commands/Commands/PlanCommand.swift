@@ -143,7 +143,8 @@ struct PlanCommand: Subcommand {
         SimulationRuns(planner.possiblePlans, seeds: seeds.seeds), "this shard", after: &done,
         in: context)
     }
-    let ranking = try planner.ranking(finishesAll: [.json, .csv].contains(context.options.format))
+    let ranking = try planner.ranking(
+      finishesAll: [.json, .csv].contains(context.options.format), finishesRival: pagePath != nil)
     let files: [PlanFolder.File] = ranking.designs.flatMap { $0.trials.map(\.trial) + $0.skipped }
       .map {
         ($0.plan.name, $0.plan.document)

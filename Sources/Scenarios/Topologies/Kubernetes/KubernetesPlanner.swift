@@ -37,16 +37,22 @@ package struct KubernetesPlanner<Failure: Error> {
       .filter { seen.insert($0.document).inserted }
   }
 
-  /// Ranks the designs. With `finishesAll`, those that have not failed get whole trials afterward,
-  /// which does not change the recommendation.
-  package mutating func ranking(finishesAll: Bool) throws(Failure) -> DesignRanking {
+  /// Ranks the designs. Afterward, `finishesAll` gives whole trials to those that have not failed,
+  /// and `finishesRival` to the one that a page draws. Neither changes the recommendation.
+  package mutating func ranking(finishesAll: Bool, finishesRival: Bool) throws(Failure)
+    -> DesignRanking
+  {
     let first = try search()
-    while finishesAll, case let steps = schedule.remainingSteps(seeds: seeds), !steps.isEmpty {
+    while true {
+      var ranking = DesignRanking(schedule.assessments, request, winner: first.recommended?.kind)
+      ranking.passingPromotion = first.passingPromotion
+      let kinds =
+        (finishesAll ? ranking.viable.map(\.kind) : [])
+        + [finishesRival ? ranking.rival?.kind : nil].compactMap(\.self)
+      let steps = schedule.remainingSteps(of: kinds, seeds: seeds)
+      guard !steps.isEmpty else { return ranking }
       schedule = try running(steps, of: schedule, .others)
     }
-    var ranking = DesignRanking(schedule.assessments, request, winner: first.recommended?.kind)
-    ranking.passingPromotion = first.passingPromotion
-    return ranking
   }
 
   private mutating func search() throws(Failure) -> DesignRanking {

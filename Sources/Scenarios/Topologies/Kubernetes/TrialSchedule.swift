@@ -73,9 +73,9 @@ struct TrialSchedule: Sendable {
     }
   }
 
-  /// Returns the next runs of the designs that have neither failed nor had whole trials.
-  func remainingSteps(seeds: [UInt64]) -> [Step] {
-    assessments.enumerated().filter { $1.isViable(request.limits) }.flatMap { index, _ in
+  /// Returns the next runs that the designs of these `kinds` need for whole trials.
+  func remainingSteps(of kinds: [Design.Kind], seeds: [UInt64]) -> [Step] {
+    entries.indices.filter { kinds.contains(entries[$0].design.kind) }.flatMap { index in
       let round = nextRound(of: index, seeds: seeds)
       return round.isEmpty ? confirmations(of: index) : round
     }
