@@ -38,6 +38,7 @@ enum FormatChecker {
       # Without escapes and fedsim's own markup, no character with a meaning may be left.
       for block in re.sub(r"\\[!-/:-@\[-`{-~]", "x", text).strip().split("\n\n"):
         lines = block.split("\n")
+        if len(lines) == 1 and block.startswith("    fedsim "): continue  # A code block.
         if block.startswith("|"):
           assert len(lines) > 2 and len({line.count("|") for line in lines}) == 1, block
           lines = [re.sub(r"\|( (~|\[[-+\d.,% ]+\]) (?=\|))?", "x", line) for line in lines]

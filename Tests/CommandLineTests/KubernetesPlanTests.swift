@@ -60,6 +60,22 @@ final class KubernetesPlanTests: XCTestCase {
     }
   }
 
+  func testAVerdictNamesWhatItReliesOnAndWhatADatabaseLacks() throws {
+    try withFolder { folder in
+      let small = "--survive zone --rto 3m --seeds 1 --outage 4m"
+      let zoned = try answer("--users eu-west-1 --nodes 3 \(small)", in: folder)
+      XCTAssertTrue(zoned.contains("rely on `routing: zone`"), zoned)
+      let file = """
+        kubernetes: { controlPlane: 'aws:eu-west-1', nodes: 3, podsPerNode: 0 }
+        services: [{ name: shop, replicas: 3, dependsOn: db },
+                   { name: db, replicas: 1, replication: primary }]
+        """
+      try write(file, to: "\(folder)/today.yaml")
+      let single = try answer("--current today.yaml \(small)", in: folder)
+      XCTAssertTrue(single.contains("Raise `replicas` of db"), single)
+    }
+  }
+
   func testADesignDoesNotPassBecauseItsHarmBeginsLate() throws {
     try withFolder { folder in
       let file = """

@@ -44,10 +44,10 @@ final class SystemTraceTests: XCTestCase {
 
   func testAHubWithoutAnotherClusterIsNotBlamedForItsToleration() throws {
     let scenario = """
-      duration: 90s
+      duration: 120s
       regions: [us-east-1, eu-west-1]
       groups: [{ name: local, perRegion: 1 }]
-      federation: { strategy: hubPush, hub: us-east-1, evictAfter: 1s,
+      federation: { strategy: hubPush, hub: us-east-1, health: karmadaPush, evictAfter: 1s,
                     services: [{ name: shop, replicas: 2 }] }
       load: [{ from: us-east-1, operation: call, arrivals: { fixed: 5/s } }]
       faults: [{ at: 5s, kind: regionLoss, region: eu-west-1 }]
@@ -55,6 +55,9 @@ final class SystemTraceTests: XCTestCase {
     let trace = try XCTUnwrap(PrintedTrace.of(scenario, ["--follow", "outage"]))
     XCTAssertTrue(trace.conclusion.contains("to no other cluster"), trace.conclusion)
     XCTAssertEqual(trace.steps.last?.text.contains("evictAfter"), false)
+    let blind = try PrintedTrace.of(
+      scenario.replacing("karmadaPush", with: "none"), ["--follow", "outage"])
+    XCTAssertEqual(blind?.conclusion.contains("evictAfter"), false)
   }
 
   func testManyClustersAreDrawnAsTheFirstATypicalOneAndTheLast() throws {

@@ -244,7 +244,9 @@ final class KubernetesPlannerTests: XCTestCase {
       for (design, (_, plan)) in zip(candidates(request), try normalPlans(request)) {
         let names = Set(DesignEvent.smallOutages(of: design, in: plan, request).map(\.name))
         XCTAssertTrue(
-          names.isSuperset(of: ["lose-zone-of-us-east-1", "lose-node-of-shop", "lose-node-of-db"]),
+          names.isSuperset(of: [
+            "lose-zone-of-aws-us-east-1", "lose-node-of-shop", "lose-node-of-db",
+          ]),
           "\(names)")
         XCTAssertEqual(DesignEvent.outages(of: design, request).isEmpty, survives == .zone)
         XCTAssertEqual(design.sizing[Self.sites[0]]?.replicas[1], 3, "\(design.kind)")

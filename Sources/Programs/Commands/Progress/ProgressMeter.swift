@@ -41,7 +41,9 @@ package struct ProgressMeter: Sendable {
 
   private func count(_ state: ProgressState) -> String {
     if let stage {
-      return "\(terminalSafe(label)): \(stage.name), \(stage.earlier + state.finished) \(noun) done"
+      let done = stage.earlier + state.finished
+      return
+        "\(terminalSafe(label)): \(stage.name), \(done) \(noun.dropLast(done == 1 ? 1 : 0)) done"
     }
     return "\(terminalSafe(label))  \(state.finished)/\(state.total) \(noun)"
   }

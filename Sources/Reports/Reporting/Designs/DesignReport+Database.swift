@@ -62,7 +62,7 @@ extension DesignReport {
     }
     return (waits.isEmpty ? [] : ["Synchronous replication adds \(waits.listed)."])
       + (needsOperatorStandby(designs[0])
-        ? ["The database's operator needs a standby in another region."] : [])
+        ? ["The database must have a standby pod in another region."] : [])
   }
 
   /// Why a design fails the limit on the data loss, if its database cannot be synchronous.
@@ -80,7 +80,10 @@ extension DesignReport {
       : "Patroni replicates asynchronously between clusters"
     let option =
       request.application.isFromFile
-      ? "`replication: quorum`, like --database quorum," : "--database quorum"
+      ? "`replication: quorum` (--database quorum)" : "--database quorum"
+    guard ranking.recommended == nil else {
+      return ["\(limit), so a federation would need \(option)."]
+    }
     return ["\(limit), but \(option) would lose no writes."]
   }
 
@@ -93,13 +96,22 @@ extension DesignReport {
     ]
   }
 
+  /// Returns the longest time until a manual promotion in `design`; nil if it needs none.
+  func assumedPromotion(in design: DesignAssessment) -> Int64? {
+    design.trials[0].trial.plan.services.compactMap(\.promoteAfter).max()?.nanoseconds
+  }
+
   /// The promotion that the first design assumes, and how late it may be.
   var promotionSentence: [String] {
     let design = designs[0]
-    guard
-      let assumed = design.trials[0].trial.plan.services.compactMap(\.promoteAfter).max()?
-        .nanoseconds
-    else { return [] }
+    guard let assumed = assumedPromotion(in: design) else { return [] }
+    let published = "published failovers took 15 min to 6 h."
+    guard request.fasterPromotion == nil || ranking.recommended == nil else {
+      return [
+        "The recommendation holds only with a manual promotion within \(time(assumed)), "
+          + "which is faster than the default; \(published)"
+      ]
+    }
     let first = "The plan assumes a manual promotion after \(time(assumed))"
     guard assumed < request.outage.nanoseconds else {
       return [first + ", which --outage does not outlast."]
@@ -119,10 +131,10 @@ extension DesignReport {
       let latest = design.longestPassing(rto) - max(0, downtime - assumed) - 2_000_000_000
       let unit: Int64 = latest >= 600_000_000_000 ? 60_000_000_000 : 10_000_000_000
       clause =
-        ", and the RTO allows "
+        ", and with a margin the RTO allows "
         + (latest / unit * unit > assumed ? time(latest / unit * unit) : "no more")
     }
-    return ["\(first)\(clause); published failovers took 15 min to 6 h."]
+    return ["\(first)\(clause); \(published)"]
   }
 
   /// The writes that the first design loses if a partition isolates its primary.
@@ -131,7 +143,8 @@ extension DesignReport {
     let givesUp = designs[0].trials[0].trial.plan.services.contains {
       $0.isSynchronous && $0.replication == .lock
     }
-    let amount = figure.value.map { "loses \(time($0)) of writes" } ?? "causes a split brain"
+    let amount =
+      figure.value.map { "loses \(time($0)) of writes" } ?? "loses writes in a split brain"
     return [
       "A partition that isolates the primary \(amount)"
         + (givesUp ? ", because Patroni gives up its standby." : ".")

@@ -1,4 +1,3 @@
-import FedsimControlPlane
 import FedsimLayoutSearch
 import FedsimPlans
 import FedsimResults
@@ -55,7 +54,7 @@ extension DesignReport {
   /// Returns the sites of a design with their control-plane machines, workers and databases.
   private func diagram(of design: DesignAssessment) -> MemberMap {
     let (plan, sites) = (design.trials[0].trial.plan, design.design.sites)
-    let managed = plan.kubernetes.filter(\.settings.isManaged).map { plan.groups[$0.group] }
+    let managed = design.trials[0].trial.managedGroups
     let members = sites.map { site in
       plan.groups.filter { !managed.contains($0) }.flatMap { group in
         let first = group.members.firstIndex { $0.region == group.preferredLeaderRegion } ?? 0

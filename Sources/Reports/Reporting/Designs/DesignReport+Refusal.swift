@@ -35,7 +35,11 @@ extension DesignReport {
           "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
         } ?? "drop \(limit.option)"
       }
-      return "\(label(of: design).capitalizedFirst) passes if you \(changes.listed)."
+      let hasMargin = design.failures(request.limits).contains {
+        design.judgedValue(of: $0.row) != design.worstValue(of: $0.row)
+      }
+      return "\(label(of: design).capitalizedFirst) passes if you \(changes.listed)"
+        + (hasMargin ? ", which includes a safety margin." : ".")
     }
     let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
     return ["No design meets all requirements."] + passingPromotion + synchronyAdvice + advice
@@ -54,6 +58,14 @@ extension DesignReport {
             + "`replication`."
           : "Calls need \(lone.listed), each a single pod whose volume cannot move. Give "
             + "them `replication`."
+      ]
+    }
+    let single = request.application.services.filter {
+      $0.isDatabase && $0.replication != .managed && $0.replicas == 1
+    }
+    guard single.isEmpty else {
+      return [
+        "Raise `replicas` of \(single.map(\.name).listed), so that a local standby takes over."
       ]
     }
     let kinds = designs[0].worstOutage.outcome.labelValues(.kind, of: .callRootCauses)

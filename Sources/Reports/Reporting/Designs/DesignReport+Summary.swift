@@ -33,9 +33,9 @@ extension DesignReport {
     }
     return [
       (0, [recommendation(of: best), worstOutageSentence] + routingSentence),
-      (2, reason(for: best)),
+      (best.worstOutage.hasPromotion ? 7 : 3, settingsSentence), (2, reason(for: best)),
       (1, passingPromotion + synchronyAdvice + regressions), (5, todaysDesign), (1, dataSentence),
-      (3, promotionSentence), (3, splitBrainSentence),
+      (request.fasterPromotion == nil ? 3 : 0, promotionSentence), (3, splitBrainSentence),
       (4, weaknesses(of: best) + replicationSentences),
       (6, standbyChoice), (7, caveats), (isRemote == true ? .max : 6, alternativeSentence),
       (8, toolChoice),
@@ -75,6 +75,22 @@ extension DesignReport {
     else { return [] }
     let field = routing == .local ? "externalTrafficPolicy: Local" : "topology-aware routing"
     return ["That needs `routing: \(routing.rawValue)` (\(field)), so that calls avoid dead pods."]
+  }
+
+  /// The settings that every proposed design has, and on which the downtime depends.
+  private var settingsSentence: [String] {
+    let design = designs[0].design
+    guard !design.kind.usesTodaysMachines else { return [] }
+    let spans = design.workers.count > 1
+    let routings = designs[0].trials[0].trial.plan.services.map(\.routing).distinct.filter {
+      request.routing == nil
+        && ($0 == .zone || $0 == .region && spans && !design.kind.hasSeveralClusters)
+    }
+    let addsDNS = spans && request.application.usesTunedDNS
+    let settings =
+      routings.map { "`routing: \($0.rawValue)`" }
+      + (addsDNS ? ["DNS failover with 10 s checks and a 30 s TTL"] : [])
+    return settings.isEmpty ? [] : ["The downtimes rely on \(settings.listed)."]
   }
 
   /// The outages from which today's design recovers clearly better than the recommended one.
@@ -170,18 +186,25 @@ extension DesignReport {
 
   /// Returns the sentence on why `other` fails, or loses to the first design.
   private func loss(of other: DesignAssessment) -> String {
-    let name = label(of: other).capitalizedFirst
+    let isUnchanged = other.kind == .current && designs[0].kind == .adjusted
+    let name = isUnchanged ? "As it is today, it" : label(of: other).capitalizedFirst
     guard !other.staysDown else {
+      if other.worstOutage.trial.event.losesPrimary,
+        assumedPromotion(in: other) ?? 0 >= request.outage.nanoseconds
+      {
+        return "\(name) was not seen to recover, because --outage ends before its promotion."
+      }
       return "\(name) does not recover from \(other.worstOutage.trial.title)."
     }
     guard let row = losingRow(of: other) else {
       return "\(name) is about as good, but less simple."
     }
     let saving = PlainNumber.dollars(abs(designs[0].cost.total - other.cost.total))
-    let subject =
-      name
-      + (DesignRanking.separates(designs[0], above: other, in: .cost)
-        ? " costs \(saving) less, but" : "")
+    let merits = [ScoreRow.cost, .callDowntime].filter {
+      $0 != row && DesignRanking.separates(designs[0], above: other, in: $0)
+    }
+    .map { $0 == .cost ? "costs \(saving) less" : "fails over sooner" }
+    let subject = name + (merits.isEmpty ? "" : " \(merits.listed), but")
     let texts = figures(of: [other, designs[0]], in: row)
     if row == .clusterFaultDowntime, other.card[row]?.value == nil {
       return "\(subject) does not recover if a change breaks the cluster."
@@ -283,17 +306,7 @@ extension DesignReport {
   private var alternativeSentence: [String] {
     guard let alternative else { return [] }
     let (design, limits, dropped) = (alternative.design, alternative.limits, alternative.dropped)
-    let options = limits.map { limit -> String in
-      let option = "\(limit.option) \(limit.valueText)"
-      // A tighter limit helps for as long as it rules out the designs that it rules out here.
-      let higher = designs.filter { $0.kind != design.kind && $0.isViable(request.limits) }
-        .compactMap { $0.judgedValue(of: limit.row) }.filter { $0 > limit.value + 1_000_000_000 }
-      guard limit.row == .callDowntime, limits.count == 1,
-        designs[0].judgedValue(of: limit.row) ?? 0 > limit.value,
-        let least = higher.min()
-      else { return option }
-      return "an RTO below \(time(least / 1_000_000_000 * 1_000_000_000)) (\(option))"
-    }
+    let options = limits.map { "\($0.option) \($0.valueText)" }
     let changes =
       (options.isEmpty ? [] : ["with " + options.listed])
       + (dropped.isEmpty ? [] : ["without " + dropped.map(\.option).listed])

@@ -30,7 +30,7 @@ package struct DesignEvent: Sendable {
   /// Whether any pod is left with which the users could be served again.
   var canRecover: Bool = true
   /// Whether the primary of a database is in a lost site.
-  var losesPrimary: Bool = false
+  package var losesPrimary: Bool = false
 
   /// Returns normal operation and a bad rollout of the service `name`, if there is one.
   static func rollouts(of name: String?) -> [DesignEvent] {

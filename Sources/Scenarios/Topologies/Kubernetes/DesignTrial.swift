@@ -23,6 +23,11 @@ package struct DesignTrial: Sendable {
   /// The index of the run that counts.
   var stage: Int = 0
 
+  /// The etcd clusters of the control planes that a provider runs.
+  package var managedGroups: [GroupPlan] {
+    plan.kubernetes.filter(\.settings.isManaged).map { plan.groups[$0.group] }
+  }
+
   package var kind: DesignEvent.Kind { event.kind }
   package var name: String { event.name }
   package var title: String { event.title }

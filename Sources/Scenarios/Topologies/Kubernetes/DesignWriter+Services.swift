@@ -51,11 +51,7 @@ extension DesignWriter {
     guard !design.kind.usesTodaysMachines else { return [] }
     var clauses = upgradesKubernetes ? ["Kubernetes is upgraded"] : []
     guard application.isFromFile else { return clauses }
-    if design.workers.count > 1,
-      application.services.contains(where: { $0.isEntry && $0.keys["globalBalancer"] == nil })
-    {
-      clauses.append("DNS failover is added (--balancer)")
-    }
+
     for (service, storage) in zip(application.services, design.sizing.storage)
     where service.replication != nil || service.isCalled {
       let added = storage?.sites.filter { !service.sites.contains($0) } ?? []

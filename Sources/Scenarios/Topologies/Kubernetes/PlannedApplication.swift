@@ -13,7 +13,7 @@ package struct PlannedApplication: Sendable {
     /// Its keys in a scenario.
     var keys: JSONNode
     /// The replicas that carry the load in normal operation.
-    var replicas: Int
+    package internal(set) var replicas: Int
     /// The share of their capacity that this uses; nil if their capacity is unlimited.
     var utilization: Double?
     /// Whether users call it directly.
@@ -51,6 +51,14 @@ package struct PlannedApplication: Sendable {
 
   private static let defaultUtilization: Int64 = 600_000
 
+  /// Whether the users of a design in several regions depend on the planner's own DNS failover.
+  package var usesTunedDNS: Bool {
+    balancer["ttl"] != nil
+      && services.contains {
+        $0.isEntry
+          && ($0.keys["globalBalancer"] ?? balancer).text(.document) == balancer.text(.document)
+      }
+  }
   /// Whether it is known how many calls the pods can serve.
   package var hasCapacity: Bool { services.contains { !$0.isStateful && $0.utilization != nil } }
   package var hasDatabase: Bool { services.contains(where: \.isDatabase) }
