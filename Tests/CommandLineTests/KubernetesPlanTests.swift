@@ -143,7 +143,11 @@ final class KubernetesPlanTests: XCTestCase {
         document("run today.yaml --seeds 1", in: folder)["scorecard"] as? [Object])
       let downtime = try XCTUnwrap(
         cells.first { $0["id"] as? String == "callDowntime" }?["value"] as? Double)
-      XCTAssertEqual(try XCTUnwrap(today["downtime"] as? Double), downtime, accuracy: downtime / 10)
+      let zone = (today["outages"] as? [Object])?.first {
+        $0["lost"] as? String == "the loss of a zone of eu-west-1"
+      }
+      XCTAssertEqual(
+        try XCTUnwrap(zone?["unservedElsewhere"] as? Double), downtime, accuracy: downtime / 10)
     }
   }
 

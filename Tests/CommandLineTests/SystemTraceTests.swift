@@ -56,7 +56,7 @@ final class SystemTraceTests: XCTestCase {
     XCTAssertTrue(trace.conclusion.contains("to no other cluster"), trace.conclusion)
     XCTAssertEqual(trace.steps.last?.text.contains("evictAfter"), false)
     let blind = try PrintedTrace.of(
-      scenario.replacing("karmadaPush", with: "none"), ["--follow", "outage"])
+      scenario.replacing("health: karmadaPush,", with: ""), ["--follow", "outage"])
     XCTAssertEqual(blind?.conclusion.contains("evictAfter"), false)
   }
 

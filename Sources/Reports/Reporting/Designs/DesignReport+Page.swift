@@ -126,7 +126,7 @@ extension DesignReport {
     }
     return LineChart(
       title: "Successful calls in the worst region. The fault is repaired after "
-        + "\(time(request.outage.nanoseconds)).",
+        + "\(time(trial.event.length(in: request).nanoseconds)).",
       xTicks: TimeAxis(duration: duration, columns: 40).ticks,
       yTicks: [0, 50, 100].map { AxisTick(Double($0) / 100, "\($0)%") }, curves: curves, height: 190
     )

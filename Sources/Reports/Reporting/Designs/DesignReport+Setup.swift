@@ -247,7 +247,9 @@ extension DesignReport {
         + "of each node. Operating effort, data residency and failing back are not simulated.",
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as having downtime while fewer than 99% of their calls succeed.",
-      "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The recommended "
+      "Each outage lasts \(time(request.outage.nanoseconds)) (--outage), and one that is "
+        + "smaller than --survive at least \(time(DesignEvent.shortestSmallOutage.nanoseconds)). "
+        + "The recommended "
         + "design, and today's, run every trial through the repair and for "
         + "at least \(time(DesignTrial.aftermath.nanoseconds)) more. The figures of a design "
         + "that is tried in part can get worse. \"No recovery\" means that it lasts until the "

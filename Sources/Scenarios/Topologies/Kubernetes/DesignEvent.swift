@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
 import FedsimResults
+import FedsimSimKernel
 
 /// What happens to a design in one of its trials.
 package struct DesignEvent: Sendable {
@@ -31,6 +32,16 @@ package struct DesignEvent: Sendable {
   var canRecover: Bool = true
   /// Whether the primary of a database is in a lost site.
   package var losesPrimary: Bool = false
+
+  /// The least length of an outage that is smaller than the one asked for. It outlasts the
+  /// eviction of pods, so that a short `--outage` does not make such a trial a failure.
+  package static let shortestSmallOutage: SimDuration = .seconds(480)
+
+  /// Returns the time until the fault is repaired.
+  package func length(in request: KubernetesRequest) -> SimDuration {
+    let isSmaller = extent < (request.base.survives == .zone ? .zone : .site)
+    return max(request.outage, isSmaller ? Self.shortestSmallOutage : .zero)
+  }
 
   /// Returns normal operation and a bad rollout of the service `name`, if there is one.
   static func rollouts(of name: String?) -> [DesignEvent] {

@@ -69,7 +69,7 @@ package struct DesignTrial: Sendable {
   private static func lengths(of event: DesignEvent, _ writer: DesignWriter, _ normal: Plan?)
     -> [SimDuration]
   {
-    let (design, outage) = (writer.design, writer.request.outage)
+    let (design, outage) = (writer.design, event.length(in: writer.request))
     // Today's GitOps tool may poll for a commit, where the other designs get a webhook.
     let gitOps = design.kind.usesTodaysMachines ? writer.request.base.current?.gitOps : nil
     let poll = gitOps?.settings.pollPauses.upperBound ?? .zero
@@ -108,13 +108,13 @@ package struct DesignTrial: Sendable {
     let growth =
       design.kind == .standby && request.outage > DesignWriter.reactionTime
       ? event.failing.map { writer.growthSteps(from: Self.start, lost: $0) } ?? [] : []
-    let times: JSONNode = ["at": .time(Self.start), "for": .time(request.outage)]
+    let times: JSONNode = ["at": .time(Self.start), "for": .time(event.length(in: request))]
     var keys = writer.keys(isFull: !growth.isEmpty)
     if !(event.steps + growth).isEmpty { keys += ["steps": .array(event.steps + growth)] }
     if !event.faults.isEmpty { keys += ["faults": .array(event.faults.map { times + $0 })] }
     runs = try Self.lengths(of: event, writer, users).map { length throws(PlanningError) in
       let aftermath = Self.aftermath * (users?.federation == nil ? 1 : 3)
-      let after = length == request.outage ? aftermath : .zero
+      let after = length == event.length(in: request) ? aftermath : .zero
       let head: JSONNode = [
         "format": .string(ScenarioSchema.format), "x-tool": ResultFile.tool,
         "title": .string("The design \(design.kind.rawValue) under \(event.title)"),
