@@ -79,7 +79,7 @@ final class ReportPageTests: XCTestCase {
     let page = text(report.rendered(as: .html, options))
     func count(_ part: String) -> Int { page.components(separatedBy: part).count - 1 }
     XCTAssertEqual(count("✓ Recommended"), 1)
-    XCTAssertTrue(page.contains("AStretched cluster, 3 voters ✓ Recommended"), page)
+    XCTAssertTrue(page.contains("stretched-3 (recommended): one cluster stretched"), page)
     XCTAssertEqual(count("; fails &quot;"), report.layouts.count { !$0.failures.isEmpty })
     XCTAssertEqual(count("✗ no recovery"), 2)
     for part in ["Assumptions", "Sources", "--election-timeout", ResultFile.toolVersion] {
