@@ -85,7 +85,11 @@ struct ClientContext {
     if !observations.isEmpty {
       var pending: [RunObservation] = []
       swap(&pending, &observations)
-      pending.drain { observers.consume($0, self) }
+      let now = engine.now
+      pending.drain {
+        if observers.tracesSystem { traceObservation($0, to: &observers) }
+        observers.consume($0, at: now, self)
+      }
       swap(&pending, &observations)
       endedOperations.empty()
     }
@@ -93,6 +97,11 @@ struct ClientContext {
     for observation in engine.observations { observers.consume(observation, engine) }
     engine.clearObservations()
   }
+
+  /// It is mutating only to avoid a copy of `self`.
+  @inline(never) private mutating func traceObservation(
+    _ observation: RunObservation, to observers: inout Observers
+  ) { observers.recordForTrace(observation, self) }
 
   /// Lets `observers` sample the current state. It is mutating only to avoid a copy of `self`.
   @inline(never) mutating func letObserversSample(

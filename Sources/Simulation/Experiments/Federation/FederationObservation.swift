@@ -30,7 +30,6 @@ enum FederationObservation: Sendable {
   case impactSince(String, RegionalFault?)
   /// A rollout of the hub has begun, reached a stage, or ended.
   case rollout(ClusterReport)
-
 }
 
 extension Engine {
@@ -43,5 +42,4 @@ extension Engine {
   func reportViolation(_ invariant: FederationInvariant, at time: SimTime? = nil, _ text: String) {
     emitViolation(of: invariant.name, at: time, text)
   }
-
 }

@@ -11,7 +11,6 @@ struct Observers: Sendable {
   private static let sampleInterval: SimDuration = .milliseconds(100)
 
   var probe: Probe?
-
   /// The events that a trace has not taken yet; nil if the run is not traced.
   var traced: [RunEvent]?
   /// A copy of `Engine.tracesSystem`, because reading that here would copy the engine.
@@ -56,9 +55,8 @@ struct Observers: Sendable {
       loads: context.loads.map(\.plan))
   }
 
-  mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
-    let now = context.now
-    if tracesSystem { recordForTrace(observation, context) }
+  /// Takes `now` from the caller, because reading it here can copy the engine.
+  mutating func consume(_ observation: RunObservation, at now: SimTime, _ context: ClientContext) {
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request):
@@ -80,7 +78,6 @@ struct Observers: Sendable {
       if from != to, context.isFederated {
         clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
       }
-
     case .resolved(let region, let isLocal, let deadFor):
       reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor)
       if deadFor != nil { federation.record(.wrongAnswer, at: now) }
@@ -141,7 +138,6 @@ struct Observers: Sendable {
     case .custom(let observation as FederationObservation):
       federation.consume(observation, at: engine.now)
       outages?.consume(observation)
-
       guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
       hub.recorder.now = engine.now
       hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
