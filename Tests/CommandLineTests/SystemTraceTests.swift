@@ -55,9 +55,6 @@ final class SystemTraceTests: XCTestCase {
     let trace = try XCTUnwrap(PrintedTrace.of(scenario, ["--follow", "outage"]))
     XCTAssertTrue(trace.conclusion.contains("to no other cluster"), trace.conclusion)
     XCTAssertEqual(trace.steps.last?.text.contains("evictAfter"), false)
-    let blind = try PrintedTrace.of(
-      scenario.replacing("health: karmadaPush,", with: ""), ["--follow", "outage"])
-    XCTAssertEqual(blind?.conclusion.contains("evictAfter"), false)
   }
 
   func testManyClustersAreDrawnAsTheFirstATypicalOneAndTheLast() throws {

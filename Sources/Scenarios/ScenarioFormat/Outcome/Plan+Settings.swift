@@ -129,10 +129,7 @@ extension Plan {
     }
     if federation.services.contains(where: { $0.replicas != nil }) {
       let time = federation.health.evictAfter.map { durationText($0.nanoseconds) }
-      // Without a health check, the time never begins to run.
-      if time == nil || federation.health.preset != .none {
-        settings[.evictAfter] = time ?? "never"
-      }
+      settings[.evictAfter] = time ?? "never"
     }
     settings[.endpointChoice] = federation.endpointChoice.rawValue
     settings[.staleEndpoints] = federation.staleEndpoints.rawValue
