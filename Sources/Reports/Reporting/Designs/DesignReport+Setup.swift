@@ -248,7 +248,7 @@ extension DesignReport {
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as having downtime while fewer than 99% of their calls succeed.",
       "Each outage lasts \(time(request.outage.nanoseconds)) (--outage), and one that is "
-        + "smaller than --survive at least \(time(DesignEvent.shortestSmallOutage.nanoseconds)). "
+        + "smaller than asked for at least \(time(DesignEvent.shortestSmallOutage.nanoseconds)). "
         + "The recommended "
         + "design, and today's, run every trial through the repair and for "
         + "at least \(time(DesignTrial.aftermath.nanoseconds)) more. The figures of a design "
