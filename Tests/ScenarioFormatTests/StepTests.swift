@@ -13,6 +13,23 @@ final class StepTests: XCTestCase {
     try plan("{ \"at\": \"1s\", \(keys) }").steps[0].kind
   }
 
+  func testAStepThatNeedsAMemberSaysSoOfARegion() {
+    for step in ["forceNewCluster", "promoteMember", "replaceMember", "restart"] {
+      for group in ["", ", group: etcd"] {
+        let text = """
+          duration: 30s
+          regions: [us-east-1]
+          groups: [{name: etcd, members: {us-east-1: 3}}]
+          steps: [{at: 5s, do: \(step), target: us-east-1\(group)}]
+          """
+        let read = ScenarioReader.read(bytes: Array(text.utf8), name: "test.yaml")
+        XCTAssertEqual(
+          read.diagnostics.map(\.message), ["the target of this step must be a single member"], text
+        )
+      }
+    }
+  }
+
   func testEveryKind() throws {
     var upgraded = StepPlan.MemberChange()
     upgraded.preVote = true

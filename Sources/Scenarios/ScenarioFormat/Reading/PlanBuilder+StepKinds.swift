@@ -156,6 +156,19 @@ extension PlanBuilder {
 
   private mutating func stepMember(_ view: ObjectView) -> (group: Int, member: Int)? {
     guard let node = view.node("target"), let text = node.string else { return nil }
+    if let region = regionIndex[text],
+      !groups.contains(where: { $0.plan.members.contains { $0.name == text } })
+    {
+      let names = groups.flatMap { group in
+        group.plan.members.filter { $0.region == region }.map { "\(group.plan.name)/\($0.name)" }
+      }
+      findings.add(
+        .unknownMember, "the target of this step must be a single member", at: node.span,
+        label: "this is a region",
+        help: names.first.map { "write \(quoted($0)), for example" }
+          ?? "no cluster has a member there")
+      return nil
+    }
     return namedMember(text, in: view.node("group"), at: node.span, orElse: [])
   }
 
