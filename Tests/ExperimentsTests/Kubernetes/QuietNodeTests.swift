@@ -29,36 +29,51 @@ final class QuietNodeTests: XCTestCase {
     for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 5)) {
       var draws = Draws(seed: number, .operations, part)
       let text = RandomLargeCluster(&draws).text
-      let context = "\nFEDSIM_SEED=\(number) repeats it.\n\(text)"
-      var (skipping, full): ([Scorecard], [Scorecard]) = ([], [])
-      for seed in UInt64(1)...12 {
-        let outcome = try simulate(yaml: text, seed: seed)
-        XCTAssertEqual(outcome.runs[0].violations, [], context)
-        XCTAssertGreaterThan(outcome.sum(.skippedRenewals), 0, context)
-        skipping.append(Scorecard(outcome))
-        full.append(Scorecard(try simulate(yaml: text, inFull, seed: seed)))
-      }
-      XCTAssertEqual(differences(skipping, from: full), [], context)
+      XCTAssertEqual(try biasedRows(in: text), [:], "\nFEDSIM_SEED=\(number) repeats it.\n\(text)")
     }
   }
 
-  /// Returns the rows whose means differ by more than the range of the full simulation's seeds, and
-  /// that of healthy nodes if only one of the two simulations marks any.
-  private func differences(_ skipping: [Scorecard], from full: [Scorecard]) -> [String] {
-    ScoreRow.allCases.compactMap { row in
+  /// If the node controller missed a quiet node's last renewal, it would mark the node 10 s early.
+  /// A shorter grace period on the skipping side has that effect.
+  func testTheComparisonFailsIfSkippingIsBiased() throws {
+    try LongRun.require()
+    let text = """
+      duration: 100s
+      kubernetes: {controlPlane: aws:us-east-1, nodes: 105, podsPerNode: 1, toleration: 5s,
+        rollout: false}
+      faults: [{at: 25s, kind: nodeLoss, count: 1}]
+      """
+    XCTAssertEqual(try biasedRows(in: text), [:])
+    XCTAssertNotNil(try biasedRows(in: text, bias: ["nodeGrace=40s"])["podsMissingFor"])
+  }
+
+  /// Returns the scorecard rows that skipping changes by significantly more than 3%, with their
+  /// figures. The overrides in `bias` apply only to the runs that skip.
+  private func biasedRows(in text: String, bias: [String] = []) throws -> [String: String] {
+    func figures(of outcome: Outcome) -> [Double] {
+      let card = Scorecard(outcome)
       // A figure without a bound, such as a rollout that never ends, counts as the whole run.
-      let values = [skipping, full].map { cards in
-        cards.map { card in card[row].map { $0.value ?? RandomLargeCluster.duration } ?? 0 }
+      return ScoreRow.allCases.map { row in
+        Double(card[row].map { $0.value ?? RandomLargeCluster.duration } ?? 0)
       }
-      let (own, expected) = (values[0], values[1])
-      let spread = (expected.max() ?? 0) - (expected.min() ?? 0)
-      let isClose = abs(own.reduce(0, +) - expected.reduce(0, +)) <= spread * Int64(full.count)
-      let isOneSided = row == .healthyNotReady && (own.max() == 0) != (expected.max() == 0)
-      return isClose && !isOneSided ? nil : "\(row.rawValue): \(own) against \(expected)"
+    }
+    var pairs: [PairedBiasTest.Pair] = []
+    let biased = try PairedBiasTest.biasedFigures(tolerance: 0.03) { seed in
+      let skipping = try simulate(yaml: text, bias, seed: seed)
+      XCTAssertEqual(skipping.runs[0].violations, [], text)
+      XCTAssertGreaterThan(skipping.sum(.skippedRenewals), 0, text)
+      let pair = (figures(of: skipping), figures(of: try simulate(yaml: text, inFull, seed: seed)))
+      pairs.append(pair)
+      return pair
+    }
+    return biased.reduce(into: [:]) { rows, index in
+      rows[ScoreRow.allCases[index].rawValue] =
+        "\(pairs.map { $0.approximate[index] }) against \(pairs.map { $0.exact[index] })"
     }
   }
 
   func testSkippedRenewalsStillCount() throws {
+    try LongRun.require()
     let variants = [[], ["etcdServers=all"], ["compactEvery=10s"], ["warmup=15s"]]
     for overrides in LongRun.cases(variants) {
       let skipping = try simulate(yaml: stretched, overrides)
@@ -103,6 +118,7 @@ final class QuietNodeTests: XCTestCase {
   }
 
   func testRenewalsAreSkippedOnlyWhileTheOtherLoadLeavesRoom() throws {
+    try LongRun.require()
     let text = """
       duration: 8s
       kubernetes: { controlPlane: { "aws:us-east-1": 1 }, nodes: 120, podsPerNode: 0,
@@ -114,6 +130,7 @@ final class QuietNodeTests: XCTestCase {
   }
 
   func testTheSwitchAlsoWorksForSmallAndManagedClusters() throws {
+    try LongRun.require()
     let text =
       "duration: 15s\nkubernetes: {controlPlane: managed:aws:us-east-1, nodes: 60, podsPerNode: 0}"
     for isOn in [true, false] {
@@ -123,6 +140,7 @@ final class QuietNodeTests: XCTestCase {
   }
 
   func testSkippingResumesInAnOutageOnceTheLostMemberNeedsASnapshot() throws {
+    try LongRun.require()
     let text = stretched + "faults: [{at: 1s, kind: regionLoss, region: aws:eu-west-1}]"
     XCTAssertEqual(try simulate(yaml: text, ["duration=20s"]).sum(.skippedRenewals), 0)
     let truncating = try simulate(yaml: text, ["duration=20s", "snapshotCatchUpEntries=100"])
