@@ -18,7 +18,8 @@ final class DocumentedCommandTests: XCTestCase {
   private var results: [String: (status: Int32, output: String)] = [:]
 
   func testThePages() throws {
-    for page in Repository.pages { try run(page: page) }
+    // The tests that generate pages run their examples themselves.
+    for page in try Repository.handWrittenPages() { try run(page: page) }
   }
 
   func testAQuotationFollowsChangedNumbersAndLines() {
@@ -69,7 +70,7 @@ final class DocumentedCommandTests: XCTestCase {
   private func run(_ examples: [Example], statuses: ClosedRange<Int32>, from source: String) throws
   {
     try withFolder { folder in
-      for name in ["scenarios", "Benchmarks"] {
+      for name in ["scenarios", "Benchmarks", "Tests"] {
         try FileManager.default.createSymbolicLink(
           atPath: "\(folder)/\(name)",
           withDestinationPath: Repository.root.appending(path: name).path)

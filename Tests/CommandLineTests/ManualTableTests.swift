@@ -17,10 +17,15 @@ final class ManualTableTests: XCTestCase {
   func testTheDefaultsAreCurrent() throws {
     try check(
       "Sources/Documentation/defaults.md", title: "Defaults of real systems",
-      [distributions, try versions(), balancers, importedFlags, scorecardRows])
+      [
+        pageExample("explain kubernetes.nodeGrace"), distributions, try versions(), balancers,
+        importedFlags, scorecardRows,
+      ])
   }
 
   func testTheGalleryIsCurrent() throws {
+    // Its examples are too slow for a debug build.
+    _ = try Programs.release()
     var rows: [String: [[String]]] = [:]
     for path in Repository.files(below: "scenarios", withExtension: "json").sorted() {
       let bytes = Array(try Repository.text(of: path).utf8)
@@ -32,11 +37,27 @@ final class ManualTableTests: XCTestCase {
         "[\(name)](../../\(path))", plan.question.isEmpty ? plan.title : plan.question,
       ])
     }
-    XCTAssertEqual(Set(rows.keys), Set(Self.topics))
+    XCTAssertEqual(Set(rows.keys), Set(Self.topics + Self.validationTopics))
+    func section(_ topic: String) -> String {
+      "## \(topic)\n\n" + table(["Scenario", "Question"], rows[topic] ?? [])
+    }
+    let starters = Self.starters.map { ["[\($0)](../../scenarios/\($0).json)", $1] }
     try check(
       "Sources/Documentation/gallery.md", title: "Scenario gallery",
-      ["[This page](../../scenarios/README.md) says how to run them.\n"]
-        + Self.topics.map { "## \($0)\n\n" + table(["Scenario", "Question"], rows[$0] ?? []) })
+      [
+        "## Start here\n\n" + table(["Scenario", "Copy it to study"], starters),
+        pageExample("run scenarios/three-zones.json"),
+        "[This page](../../scenarios/README.md) says how to compare the others. The measured and "
+          + "published\ncases are [listed under Validation](validation-cases.md).\n",
+      ] + Self.topics.map(section))
+    try check(
+      "Sources/Documentation/validation-cases.md",
+      title: "Validation: measured and published cases",
+      [
+        "Each of these scenarios repeats a measurement or a public report, whose results are its\n"
+          + "expectations. [Validation](validation.md) summarizes how far they agree.\n",
+        pageExample("run scenarios/measured/patroni-killed.json"),
+      ] + Self.validationTopics.map(section))
   }
 
   func testTheSettingsOfConsensusTestsAreCurrent() throws {
@@ -58,9 +79,28 @@ final class ManualTableTests: XCTestCase {
         kind.rule.summary.prefix(1).uppercased() + kind.rule.summary.dropFirst() + ".",
       ]
     }
+    var configuration = SimulationConfiguration()
+    configuration.faultKinds = [.crash, .cut]
+    configuration.handlesDiskErrors = true
+    let example = """
+      This limits the faults to crashes and partitions, and then adds disk errors:
+
+      ```swift
+      var configuration = SimulationConfiguration()
+      configuration.faultKinds = [.crash, .cut]
+      configuration.handlesDiskErrors = true
+      print(configuration.faultKinds.map(\\.rawValue))
+      ```
+
+      ```text
+      \(configuration.faultKinds.map(\.rawValue))
+      ```
+
+      """
     try check(
       "Sources/Testing/Guide/settings.md", title: "Settings and faults of ConsensusTesting",
       [
+        example,
         "## Settings\n\nThe closure of `simulate` changes these. Its argument `runs` is 4,000 "
           + "by default, and 300 in a debug build.\n\n"
           + table(
@@ -198,8 +238,16 @@ final class ManualTableTests: XCTestCase {
     "published": "Published figures",
   ]
   private static let topics: [String] =
-    folders.prefix(2).map(\.value) + ["etcd", "Federations without a hub", "Hubs", "Services"]
-    + folders.dropFirst(2).map(\.value)
+    ["etcd", "Federations without a hub", "Hubs", "Services"] + folders.dropLast(2).map(\.value)
+  private static let validationTopics: [String] = folders.suffix(2).map(\.value)
+  private static let starters: KeyValuePairs<String, String> = [
+    "three-zones": "Plain etcd in one region, whose leader crashes",
+    "etcd-stretched": "One etcd cluster over three continents, in a partition",
+    "etcd-federated": "Local clusters that synchronize, in the same partition",
+    "service-failover": "The discovery of a service that loses a cluster",
+    "designs/stretched": "A stretched Kubernetes cluster with users",
+    "designs/federated": "The same application in several clusters under Flux",
+  ]
 
   private static func topic(of plan: Plan, at path: String) -> String {
     if let folder = folders.first(where: { path.hasPrefix("scenarios/\($0.key)/") }) {

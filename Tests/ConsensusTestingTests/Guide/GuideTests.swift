@@ -1,4 +1,5 @@
 import ConsensusTesting
+import FedsimTestSupport
 import XCTest
 
 /// The examples of the guide, from the first test to adapting an existing implementation.
@@ -8,6 +9,20 @@ final class GuideTests: XCTestCase {
       $0.members = 1...1
     }
     print(summary)
+  }
+
+  func testTheGuideQuotesTheSummaryOfTheStore() throws {
+    let summary = try simulate(
+      BlockingStorageAdapter<Store>.self, options: .init(), runs: 10, function: "testStore()"
+    ) { $0.members = 1...1 }
+    let parts = summary.description.components(separatedBy: "; ").prefix(3)
+    let path = "Sources/Testing/Guide/README.md"
+    let page = try Repository.text(of: path)
+    let current = page.replacing(
+      /```text\n[^`]*```/, with: "```text\n\(parts.joined(separator: ";\n"));\n...\n```",
+      maxReplacements: 1)
+    if Pinned.isUpdating { return try Pinned.write(current, to: path) }
+    XCTAssertTrue(page == current, "\(path) is out of date. Run .ci/update.")
   }
 
   func testTheStoreLosesWritesWithoutItsSync() {
@@ -103,6 +118,7 @@ final class GuideTests: XCTestCase {
   }
 
   func testMembershipChanges() throws {
+    try LongRun.require()
     let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10) {
       $0.commands = [CommandChoice("add", .addVoter), CommandChoice("remove", .remove)]
     }
@@ -125,7 +141,8 @@ final class GuideTests: XCTestCase {
     XCTAssertGreaterThanOrEqual(summary.counts.leaderChanges, 4)
   }
 
-  func testTheAdaptersHideNoEarlyAcknowledgment() {
+  func testTheAdaptersHideNoEarlyAcknowledgment() throws {
+    try LongRun.require()
     XCTAssertThrowsError(
       try simulate(AsyncNodeAdapter<Replica>.self, options: .init(confirmsEarly: true), runs: 100) {
         ($0.load.swapWeight, $0.fixtures, $0.shrinkLimit) = (0, .none, 0)
@@ -140,7 +157,8 @@ final class GuideTests: XCTestCase {
     ) { XCTAssertTrue("\($0)".contains("S1"), "\($0)") }
   }
 
-  func testPlantedMistakesAreFound() {
+  func testPlantedMistakesAreFound() throws {
+    try LongRun.require()
     XCTAssertThrowsError(
       try simulate(QuorumRegister.self, options: .init(confirmsEarly: true), runs: 100) {
         $0.load.swapWeight = 0
