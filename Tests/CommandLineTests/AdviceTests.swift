@@ -2,6 +2,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimulationSupport
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -57,6 +58,7 @@ final class AdviceTests: XCTestCase {
   ]
 
   func testItsRemedyShortensTheLatency() throws {
+    try LongRun.require()
     for one in cases {
       let before = try split(one, [])
       let found = try XCTUnwrap(LatencyFactor.largestFactor(before), line: one.line)

@@ -2,6 +2,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimulationSupport
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -89,6 +90,7 @@ final class AnswerTests: XCTestCase {
   ]
 
   func testTheSummaryNamesTheCause() throws {
+    try LongRun.require()
     for one in cases {
       let read = ScenarioReader.read(bytes: Array("{ \(one.scenario) }".utf8), name: "answer")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimCommands
@@ -28,7 +29,8 @@ final class CalibrateFederationTests: XCTestCase {
     }
   }
 
-  func testAMissFailsAndAFileWithoutJudgedRowsIsUndecided() {
+  func testAMissFailsAndAFileWithoutJudgedRowsIsUndecided() throws {
+    try LongRun.require()
     let miss = Stage(input: mirror(lag: 500))
     XCTAssertEqual(miss.run("calibrate", "-", "--format", "json"), .expectationFailed)
     for text in [#""make-mirror": ["#, #""outside": true"#, #""floorsHold": false"#] {

@@ -42,6 +42,7 @@ final class CalibrateFitTests: XCTestCase {
   }
 
   func testItPrintsAProcessingToPasteAndSaysHowGoodItIs() throws {
+    try LongRun.require()
     let first = Stage(input: Self.measurement)
     let second = Stage(input: Self.measurement)
     XCTAssertEqual(first.run("calibrate", "-", "--fit", "--evaluations", "2"), .done)

@@ -48,12 +48,14 @@ final class CauseTests: XCTestCase {
   }
 
   func testALeaderInTheWrongRegion() throws {
+    try LongRun.require()
     try check(
       [stretched, "groups.0.leader=aws:ap-southeast-1"], names: "groups.leader",
       cure: "aws:us-east-1", .writeLatency, .p50)
   }
 
   func testADistantQuorum() throws {
+    try LongRun.require()
     let members = #"groups.0.members={ "aws:us-east-1": 1, "aws:ap-southeast-1": 2 }"#
     try check(
       [members, "groups.0.leader=aws:us-east-1"], names: "groups.members",
@@ -84,6 +86,7 @@ final class CauseTests: XCTestCase {
   }
 
   func testADisk() throws {
+    try LongRun.require()
     try check(
       ["groups.0.disk=40ms"], names: "groups.disk", cure: "local-nvme", .writeLatency, .p50)
     try check(
@@ -93,12 +96,14 @@ final class CauseTests: XCTestCase {
   }
 
   func testTheProcessor() throws {
+    try LongRun.require()
     try check(
       ["groups.0.processing.request=70ms"], names: "groups.processing.request", cure: "1ms",
       .writeLatency, .p50)
   }
 
   func testRateLimitsAndTheWorkerPool() throws {
+    try LongRun.require()
     let rows: [(controllers: String, setting: String, cure: String)] = [
       (#""calls": "5/s", "workers": 50"#, "calls", "500/s"),
       (#""calls": "500/s", "workers": 50, "writes": "10/s""#, "writes", "500/s"),
@@ -112,12 +117,14 @@ final class CauseTests: XCTestCase {
   }
 
   func testTheIntervalBetweenLists() throws {
+    try LongRun.require()
     try check(
       [local, #"federation={ "strategy": "snapshotDiff", "listEvery": "5s" }"#],
       names: "federation.listEvery", cure: "1s", .syncLag, .p50)
   }
 
   func testClientTimeoutsOnADeadMember() throws {
+    try LongRun.require()
     try check(
       [fault(#""kind": "partition", "isolate": "us-east-1a""#)], names: "load.timeout", cure: "2s",
       .unserved)
@@ -125,6 +132,7 @@ final class CauseTests: XCTestCase {
 
   /// A learner keeps redirecting to a dead leader, which must not divert clients from the voters.
   func testALearnerDoesNotProlongAnElection() throws {
+    try LongRun.require()
     let layout = [
       "regions.2=aws:eu-west-1", stretched.replacing("ap-southeast-1", with: "eu-west-1"),
       "groups.0.leader=aws:us-east-1", #"groups.0.learners={ "aws:us-east-2": 1 }"#,
@@ -135,6 +143,7 @@ final class CauseTests: XCTestCase {
   }
 
   func testFailureDetection() throws {
+    try LongRun.require()
     let crash = fault(#""kind": "crash", "target": "leader""#)
     try check(
       [crash, "groups.0.electionTimeout=4s", "warmup=5500ms", "load.0.timeout=500ms"],
@@ -142,6 +151,7 @@ final class CauseTests: XCTestCase {
   }
 
   func testAnElectionForcedByAReturningMember() throws {
+    try LongRun.require()
     let cut = fault(#""kind": "partition", "isolate": "aws:ap-southeast-1""#, for: "8s")
     try check(
       [stretched, "groups.0.leader=aws:us-east-1", "groups.0.preVote=false", cut],
@@ -156,6 +166,7 @@ final class CauseTests: XCTestCase {
   }
 
   func testDeadEndpoints() throws {
+    try LongRun.require()
     let shop = #"{ "name": "shop", "endpoints": { "aws:us-east-2": 1, "aws:ap-southeast-1": 1 } }"#
     let scenario = [
       local, #"federation={ "strategy": "peerWatch", "services": [\#(shop)] }"#,

@@ -8,7 +8,8 @@ import XCTest
 
 /// `check`, `replay` and `explain`: a bug is planted, found, kept, run again, and told.
 final class CheckCommandTests: XCTestCase {
-  func testACleanRaftPassesWhateverTheNumberOfThreads() {
+  func testACleanRaftPassesWhateverTheNumberOfThreads() throws {
+    try LongRun.require()
     let one = Stage()
     XCTAssertEqual(one.run("check", "--runs", "1", "--threads", "1"), .done, one.printed)
     XCTAssertTrue(one.printed.contains("1 passed, 0 failed, 0 undecided"), one.printed)

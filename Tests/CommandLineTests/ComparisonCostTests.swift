@@ -13,6 +13,7 @@ final class ComparisonCostTests: XCTestCase {
   }
 
   func testEachMachineIsPricedOnceAlsoInASavedResult() throws {
+    try LongRun.require()
     let clusters = [
       "controlPlane: aws:us-east-1, nodes: 4", "controlPlane: managed:aws:us-east-1, nodes: 4",
       "controlPlane: aws:us-east-1, nodes: 1, podsOnControlPlane: true",

@@ -37,6 +37,7 @@ final class DeliveryReportTests: XCTestCase {
   }
 
   func testTheReportSaysWhatBecomesOfEditsBadVersionsAndOrphans() throws {
+    try LongRun.require()
     let edit = "steps: [{ at: 1s, do: scaleDeployment, group: one, replicas: 0 }]"
     let cases: [(design: String, events: String, phrase: String)] = [
       ("gitops: { tool: argocd }", edit, "not reverted in this run"),

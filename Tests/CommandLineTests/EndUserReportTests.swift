@@ -6,6 +6,7 @@ import XCTest
 /// The report of a scenario with users shows their calls, and names why they failed.
 final class EndUserReportTests: XCTestCase {
   func testARegionWithoutAnswersHasNoLatencyHoweverShortItsOutageIs() throws {
+    try LongRun.require()
     for seconds in [1, 5, 20] {
       try withFolder { folder in
         let yaml = """
@@ -17,7 +18,7 @@ final class EndUserReportTests: XCTestCase {
           faults: [{ at: 10s, for: \(seconds)s, kind: regionLoss, region: b }]
           """
         try yaml.write(toFile: "\(folder)/shop.yaml", atomically: true, encoding: .utf8)
-        let stage = Stage(simulator: .experiments)
+        let stage = Stage(simulator: .fastest)
         XCTAssertEqual(
           stage.run("run", "\(folder)/shop.yaml", "--seed", "1", "--chart", "answer"), .done)
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -42,7 +43,7 @@ final class EndUserReportTests: XCTestCase {
           load: [{ from: b, operation: call, arrivals: { poisson: 40/s } }]
           """
         try yaml.write(toFile: "\(folder)/shop.yaml", atomically: true, encoding: .utf8)
-        let stage = Stage(simulator: .experiments)
+        let stage = Stage(simulator: .fastest)
         XCTAssertEqual(stage.run("run", "\(folder)/shop.yaml"), .done)
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         XCTAssertTrue(text.contains(/^Service call latency .* 10 ms 1\d ms/), text)

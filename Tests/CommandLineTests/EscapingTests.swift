@@ -44,6 +44,7 @@ final class EscapingTests: XCTestCase {
   }
 
   func testPrintedCommandsNameTheirFiles() throws {
+    try LongRun.require()
     try withFolder { folder in
       let path = folder + "/it's $(a) \u{1B}[1m\n b.json"
       func check(_ arguments: [String], prints name: String, line: UInt = #line) throws {

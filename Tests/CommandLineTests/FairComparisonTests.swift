@@ -95,6 +95,7 @@ final class FairComparisonTests: XCTestCase {
   }
 
   func testAPartitionCountsAndDifferentFaultsHaveNoOverallWinner() throws {
+    try LongRun.require()
     func verdict(_ lengths: [Int]) throws -> String {
       let outcomes = try zip([Self.local, Self.stretched], lengths).map { design, length in
         let faults = "faults: [{ at: 5s, for: \(length)s, kind: partition, isolate: us-east-1 }]"
@@ -110,6 +111,7 @@ final class FairComparisonTests: XCTestCase {
   }
 
   func testOfTwoDesignsThatStayDownTheOneThatLosesFewerRegionsDoesBetter() throws {
+    try LongRun.require()
     let rest =
       Self.load.replacing("aws:us-east-2", with: "everywhere")
       + "faults: [{ at: 5s, kind: partition, isolate: us-east-1 }]"
@@ -174,6 +176,7 @@ final class FairComparisonTests: XCTestCase {
   }
 
   func testStaleReadsAreThePriceOfAFederation() throws {
+    try LongRun.require()
     let load = """
       duration: 10s
       load:

@@ -34,6 +34,7 @@ final class FederationAnswerTests: XCTestCase {
   }
 
   func testAReportShowsThePresetTheFailoverAndIntermittentCallFailures() throws {
+    try LongRun.require()
     let moving = try outcome(#""evictAfter": "10s","#)
     let text = report(of: moving)
     for words in [
@@ -82,6 +83,7 @@ final class FederationAnswerTests: XCTestCase {
   }
 
   func testAComparisonShowsWhatFailoverGainsAndWhatTrafficCosts() throws {
+    try LongRun.require()
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
     var options = ReportOptions(width: 120, charts: [.answer])

@@ -80,6 +80,7 @@ final class FileCommandTests: XCTestCase {
   }
 
   func testAResolvedPlanIsOneJSONDocumentWithNamesForNumbers() throws {
+    try LongRun.require()
     for template in Templates.all {
       let stage = Stage()
       stage.run("validate", "--print-resolved", "builtin:\(template.name)")
@@ -91,6 +92,7 @@ final class FileCommandTests: XCTestCase {
   }
 
   func testEveryListingHasEveryForm() throws {
+    try LongRun.require()
     for topic in ListTopic.allCases {
       let listing =
         topic.listing(provider: nil) ?? ListEvidenceCommand.listing(of: topic)

@@ -78,6 +78,7 @@ final class FirstScreenTests: XCTestCase {
 
   /// An outage says nothing of what a normal day costs, and users outlive their region.
   func testANormalDayAndAnOutageAreToldApart() throws {
+    try LongRun.require()
     let outcomes = try [0, 1].map { number in
       let text = """
         { "duration": "45s", "warmup": "5s", \(Self.topologies[1 - number]),

@@ -72,7 +72,7 @@ final class GalleryTests: XCTestCase {
   /// This is the quick form of the test above.
   func testOneScenarioMeetsItsExpectationsInTheDebugBuild() throws {
     let stage = Stage(simulator: .experiments)
-    let file = Repository.root.appending(path: "scenarios/read-confirmed-too-early.json").path
+    let file = Repository.root.appending(path: "scenarios/election-storm.json").path
     XCTAssertEqual(stage.run("run", file, "--format", "json"), .done)
     checkStory(try JSONDecoder().decode(Saved.self, from: Data(stage.printed.utf8)))
   }

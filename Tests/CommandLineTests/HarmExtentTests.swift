@@ -32,6 +32,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testARegionWithoutAnswersHasNoLatency() throws {
+    try LongRun.require()
     let isolated = try outcome(etcd("faults: [{ at: 5s, for: 15s, kind: partition, isolate: c }]"))
     let card = Scorecard(isolated)
     for row in [ScoreRow.writeMedianInFault, .writeTailInFault] {
@@ -56,6 +57,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testAnElectionLeavesTheLatencyOfTheRestOfTheFault() throws {
+    try LongRun.require()
     let card = try Scorecard(outcome(etcd("faults: [{ at: 5s, kind: crash, target: leader }]")))
     XCTAssertNotNil(card[.writeMedianInFault]?.value)
     XCTAssertNotNil(card[.writeTailInFault]?.value)
@@ -81,6 +83,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testAnOverloadOfCallsEndsWhenItsLoadStops() throws {
+    try LongRun.require()
     let card = try Scorecard(
       outcome(
         """
@@ -95,6 +98,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testRegionsThatFailInTurnAreNotDownAtOnce() throws {
+    try LongRun.require()
     let text = try verdict(
       outcome(
         etcd(load: ", members: nearestOnly", "steps: [{ at: 3s, do: defragment, takes: 7s }]")
@@ -113,6 +117,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testARegionThatIsCutOffFromItsControlPlaneCannotDeploy() throws {
+    try LongRun.require()
     func card(nodes: String, kind: String) throws -> Scorecard {
       try Scorecard(
         outcome(
@@ -134,6 +139,7 @@ final class HarmExtentTests: XCTestCase {
   }
 
   func testARestoreUsesTheBackupFromBeforeItBegan() throws {
+    try LongRun.require()
     let steps = """
       steps:
         - { at: 12s, do: destroy, target: a }

@@ -10,6 +10,7 @@ final class InputKindTests: XCTestCase {
   private let scenario = "builtin:three-regions"
 
   func testSavedFilesOpenInEveryEncodingAndAreNamedWhereTheyDoNotBelong() throws {
+    try LongRun.require()
     try withFolder { folder in
       let makers: [(words: [String], kind: String)] = [
         (["run", scenario], "a saved result"),
@@ -75,6 +76,7 @@ final class InputKindTests: XCTestCase {
 
   /// A crash can leave a file whose later blocks are zeros. Parsing must stop at the first of them.
   func testAFileThatEndsInZerosIsRefused() throws {
+    try LongRun.require()
     let saved = Stage()
     saved.run("run", scenario, "--format", "json")
     try withFolder { folder in

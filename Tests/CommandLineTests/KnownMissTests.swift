@@ -22,7 +22,8 @@ final class KnownMissTests: XCTestCase {
         """)
   }
 
-  func testAKnownMissIsMarkedAndCountedButExitsWithZero() {
+  func testAKnownMissIsMarkedAndCountedButExitsWithZero() throws {
+    try LongRun.require()
     let known = stage(recorded: 3)
     XCTAssertEqual(known.run("calibrate", "-"), .done, known.printed + known.complained)
     XCTAssertTrue(known.printed.contains(" *\n      Known miss: A webhook.\n"), known.printed)

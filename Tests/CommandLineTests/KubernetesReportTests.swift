@@ -47,6 +47,7 @@ final class KubernetesReportTests: XCTestCase {
   }
 
   func testEveryFormatFollowsALostNodeToItsReplacement() throws {
+    try LongRun.require()
     let keys = #""nodeGrace": "12s", "toleration": "2s", "rollout": false,"#
     for format in ["text", "markdown"] {
       let text = try report(

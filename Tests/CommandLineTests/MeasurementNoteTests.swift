@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import XCTest
 
 /// A report says where its figures rest on a shortcut or on too few calls.
@@ -37,7 +38,8 @@ final class MeasurementNoteTests: XCTestCase {
     }
   }
 
-  func testARateThatIsTooLowToMeasureTheDowntimeIsNamed() {
+  func testARateThatIsTooLowToMeasureTheDowntimeIsNamed() throws {
+    try LongRun.require()
     for (rate, isTooLow) in [("10/m", true), ("20/s", false)] {
       let text = report(
         nodes: 3,

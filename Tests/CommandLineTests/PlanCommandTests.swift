@@ -47,6 +47,7 @@ final class PlanCommandTests: XCTestCase {
   }
 
   func testEditedFilesAreKeptAndTheSameCommandSucceedsAgain() throws {
+    try LongRun.require()
     try withFolder { folder in
       // Only the first plan simulates. The others report its kept results.
       let words =

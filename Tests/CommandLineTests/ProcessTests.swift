@@ -78,6 +78,7 @@ final class ProcessTests: XCTestCase {
   }
 
   func testAnInterruptedFitPrintsTheBestSoFarAndEndsWith130() throws {
+    try LongRun.require()
     try withFolder { folder in
       try Data(CalibrateFitTests.measurement.utf8).write(
         to: URL(fileURLWithPath: folder + "/m.json"))
@@ -93,6 +94,7 @@ final class ProcessTests: XCTestCase {
   }
 
   func testAnInterruptedProcessReportsWhatItHasAndEndsWith130() throws {
+    try LongRun.require()
     try withFolder { folder in
       // Progress is told only once the process listens.
       let result = try shell(
@@ -108,6 +110,7 @@ final class ProcessTests: XCTestCase {
   }
 
   func testACrashIsReportedAsABug() throws {
+    try LongRun.require()
     XCTAssertTrue(try signalled("ILL", "This is a bug in fedsim").hasSuffix("=70\n"))
   }
 

@@ -37,6 +37,7 @@ final class RandomInputTests: XCTestCase {
   }
 
   func testRandomInputEndsInAResultOrADiagnostic() throws {
+    try LongRun.require()
     let files = FileManager.default
     let home = files.currentDirectoryPath
     defer { _ = files.changeCurrentDirectoryPath(home) }

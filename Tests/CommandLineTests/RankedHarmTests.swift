@@ -66,12 +66,14 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testAHarmThatNeverEndsComesBeforeAShortOne() throws {
+    try LongRun.require()
     let report = try check(lostArgoPod, leadsWith: "Nothing can be deployed", "Argo CD's only")
     let calls = try XCTUnwrap(report.findings.first { $0.contains("calls") }, report.screen)
     XCTAssertTrue(calls.contains(/^\d+% of the calls in a fail for/), calls)
   }
 
   func testACauseIsNotGivenForEveryRegionIfItHoldsInOnlyOne() throws {
+    try LongRun.require()
     let text = scenario(
       30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(timers) }",
       "services: [{ name: shop, replicas: 1, dependsOn: [db] }, { name: db, replicas: 1 }]",
@@ -84,6 +86,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testEveryRegionIsSaidOnlyOfAServiceThatIsDownInEachAndOnlyOnce() throws {
+    try LongRun.require()
     let pinned = "endpoints: { a: 0, b: 1 }"
     let calls = "operation: call, arrivals: { poisson: 10/s }"
     for (shop, blog, isEverywhere) in [("a", "b", false), ("[a, b]", "[a, b]", true)] {
@@ -103,12 +106,14 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {
+    try LongRun.require()
     let report = try check(cappedAutoscaler, leadsWith: "`services.shop.maxReplicas` is 2")
     XCTAssertFalse(report.screen.contains("down for"), report.screen)
     for row in ["apiDowntime", "deployPartlyBlocked"] { XCTAssertEqual(report[row]?.value, 0, row) }
   }
 
   func testALimitThatThePodsHaveNotReachedIsNamedOnlyIfItIsTooLow() throws {
+    try LongRun.require()
     let text = scenario(
       60, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, maxPods: 1, \(timers) }",
       "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 4 }]", users(30, from: "a"))
@@ -127,6 +132,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testTheOnlyPodOfAStatefulSetIsNamedAtAnyLengthOfTheRun() throws {
+    try LongRun.require()
     for (seconds, nodes, cause) in [
       (20, 6, "StatefulSet db"), (60, 6, "StatefulSet db"), (20, 3, "only replica of db"),
     ] {
@@ -151,6 +157,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testOutagesOfSeveralServicesEachGetTheirOwnCause() throws {
+    try LongRun.require()
     let text = scenario(
       40, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: 6 }, \(timers) }",
       "services: [{ name: db, replicas: 1, volumes: true },",
@@ -163,6 +170,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testAnOverloadComesBeforeItsLatencyAndATieIsSaidFirst() throws {
+    try LongRun.require()
     let text = scenario(
       12, "groups: [{ name: etcd, members: { a: 1 }, disk: 900ms }]",
       "load: [{ from: a, operation: put, arrivals: { fixed: 30/s }, timeout: 1s }]")
@@ -179,6 +187,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testACauseOfSeveralDesignsDoesNotQuoteTheValueOfOne() throws {
+    try LongRun.require()
     let text = scenario(
       40, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, \(timers) }",
       "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 2 }]", users(90, from: "a"))
@@ -190,6 +199,7 @@ final class RankedHarmTests: XCTestCase {
   }
 
   func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
+    try LongRun.require()
     let text = scenario(
       40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(timers) }",
       "faults: [{ at: 5s, kind: linkLoss, between: [a, b], loss: 70% }]")

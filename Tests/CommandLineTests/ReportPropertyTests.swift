@@ -10,7 +10,10 @@ import XCTest
 /// tries 500 random scenarios, in parts that can run in parallel.
 final class ReportPropertyTests: XCTestCase {
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
-  func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
+  func testRandomScenariosPart2() throws {
+    try LongRun.require()
+    try checkScenarios(part: 1)
+  }
   func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
 
   func testRandomApplicationsPart1() throws { try checkApplications(part: 3) }

@@ -23,6 +23,7 @@ final class ReportedCauseTests: XCTestCase {
   }
 
   func testALostQuorumIsNamedAndNeverCountsAsRecovered() throws {
+    try LongRun.require()
     let report = try report(
       70, "controlPlane: { a: 2, b: 1 }, nodes: { a: 1, b: 1 }, podsPerNode: 0",
       "services: [{ name: shop, replicas: 4, globalBalancer: anycast }]", users,
@@ -37,6 +38,7 @@ final class ReportedCauseTests: XCTestCase {
   }
 
   func testPodsOfADeletedNodeAreMissingUntilTheAutoscalerHasAddedOne() throws {
+    try LongRun.require()
     let report = try report(
       200,
       "controlPlane: { a: 1 }, nodes: { b: 2 }, podsPerNode: 2, maxPods: 2, "
@@ -58,6 +60,7 @@ final class ReportedCauseTests: XCTestCase {
   }
 
   func testAHardSpreadIsNamedForPendingPods() throws {
+    try LongRun.require()
     let report = try report(
       70, "controlPlane: { b: 1 }, nodes: { a: 3 }, podsPerNode: 0",
       "services: [{ name: shop, replicas: 3, spread: hard }]",

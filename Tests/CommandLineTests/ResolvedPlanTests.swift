@@ -4,6 +4,7 @@ import FedsimFederation
 import FedsimJSON
 import FedsimResults
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimPlans
@@ -210,7 +211,8 @@ final class ResolvedPlanTests: XCTestCase {
       ])
   }
 
-  func testGroupsAndLoads() {
+  func testGroupsAndLoads() throws {
+    try LongRun.require()
     check(
       \.groups[0],
       [
@@ -277,7 +279,8 @@ final class ResolvedPlanTests: XCTestCase {
       ])
   }
 
-  func testFederations() {
+  func testFederations() throws {
+    try LongRun.require()
     check(
       \.federation!,
       [
@@ -340,7 +343,8 @@ final class ResolvedPlanTests: XCTestCase {
       ], unseen: ["giveUpAfter", "reconnectAfter", "overall"])
   }
 
-  func testPlacementsAndServices() {
+  func testPlacementsAndServices() throws {
+    try LongRun.require()
     check(
       \.federation!.placement,
       [

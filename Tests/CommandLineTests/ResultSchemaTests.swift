@@ -1,6 +1,7 @@
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -52,6 +53,7 @@ final class ResultSchemaTests: XCTestCase {
   }
 
   func testRealResultsFitTheirSchema() throws {
+    try LongRun.require()
     let schema = try XCTUnwrap(
       JSONSerialization.jsonObject(with: Data(ResultFile.jsonSchema.utf8)) as? [String: Any])
     for template in ["federation", "region-outage"] {

@@ -9,6 +9,7 @@ import XCTest
 /// Properties of the default report over random scenarios of all designs.
 final class ScorecardTests: XCTestCase {
   func testReportsAreTrueCompleteAndShort() throws {
+    try LongRun.require()
     var previous: Outcome?
     try forEverySeed(count: LongRun.choose(quick: 2, long: 8)) { draws in
       let design = RandomDesign(&draws)

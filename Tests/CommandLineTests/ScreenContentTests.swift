@@ -39,6 +39,7 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testAComparisonShowsTheCauseAndThePriceBesideAFault() throws {
+    try LongRun.require()
     let rest = Self.writes + "faults: [{ at: 8s, for: 4s, kind: partition, isolate: c }]"
     let outcomes = [
       try outcome(Self.stretched + rest, name: "cut-stretched"),
@@ -53,6 +54,7 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testTheDiagramEndsWithTheMeanLatencyWhereverTheMembersAre() throws {
+    try LongRun.require()
     let hub = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: hubPush }\n"
     let local = ["a: 3", "a: 2, c: 1"].map {
       Self.stretched.replacing("a: 1, b: 1, c: 1", with: $0)
@@ -67,6 +69,7 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testARunPrintsItsQuestionAndWhatItsOwnLoadsAndStepsMeasure() throws {
+    try LongRun.require()
     let text = """
       question: Do updates conflict?
       load: [{ from: [a, b], operation: update, clients: 4, think: 100ms, objects: any,
@@ -81,6 +84,7 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testAFederationShowsHowSoonEndpointsAreDiscovered() throws {
+    try LongRun.require()
     let fault = "faults: [{ at: 8s, kind: endpoints, service: shop, group: a, ready: 1 }]"
     let run = try outcome(Self.federated + Self.writes + fault)
     try expect([run], #"endpoints discovered, longest [56]\d ms"#, #"synchronized .* \d+ ms"#)
@@ -128,6 +132,7 @@ final class ScreenContentTests: XCTestCase {
   }
 
   func testASweepOfTheRoundTripSaysWhatGrowsAndWhereTheTimersBreak() throws {
+    try LongRun.require()
     let arguments = ["sweep", "-", "--seeds", "1", "--vary", "rtt=50ms,3s", "--set", "duration=1m"]
     let text = Self.world + Self.stretched + "load: [{ from: c, arrivals: { fixed: 2/s } }]"
     let output = try Programs.fastest().output(of: arguments, input: text)

@@ -47,6 +47,7 @@ final class ShardTests: XCTestCase {
   }
 
   func testShardsDivideTheRunsEvenlyAndMergeToTheSameOutput() throws {
+    try LongRun.require()
     let commands = [
       "run builtin:three-zones builtin:three-regions --seeds 1..5",
       "compare builtin:three-zones --vary heartbeat=50ms,80ms --seeds 1..5 --format json",
@@ -71,6 +72,7 @@ final class ShardTests: XCTestCase {
   }
 
   func testAShardOfASearchFollowsItsSeedsToTheEnd() throws {
+    try LongRun.require()
     let words =
       arguments("sweep builtin:three-zones --vary heartbeat=50ms,80ms --vary duration=20s..100s")
       + ["--seeds", "4..5", "--find", "client.failed <= 60"]
@@ -94,6 +96,7 @@ final class ShardTests: XCTestCase {
   }
 
   func testOnlyTheMergeWritesOutputFiles() throws {
+    try LongRun.require()
     try withFolder { folder in
       let out = "\(folder)/out"
       let files = ["-o", "\(out)/o", "--html", "\(out)/h", "--export", "csv=\(out)/c"]
@@ -119,6 +122,7 @@ final class ShardTests: XCTestCase {
 
   /// Real results have many metrics, whose order shows in some formats.
   func testRealRunsMergeToTheSameBytesInEveryFormat() throws {
+    try LongRun.require()
     let scenario = Repository.root.path + "/Tests/CommandLineTests/Releases/0f295fa7/outage.json"
     try withFolder { folder in
       func output(_ options: [String]) throws -> [String] {
@@ -141,6 +145,7 @@ final class ShardTests: XCTestCase {
   }
 
   func testPlanReusesItsRuns() throws {
+    try LongRun.require()
     try withFolder { folder in
       let words = arguments("plan --users aws:us-east-1 --survive zone --seeds 1 --save") + [folder]
       Stage(simulator: RunLog().simulator).run(words + ["--keep", "\(folder)/k"])

@@ -118,6 +118,7 @@ final class StartingPointTests: XCTestCase {
   }
 
   func testPlanTakesAKubernetesClusterAsTheCurrentLayout() throws {
+    try LongRun.require()
     try withFolder { folder in
       let stage = Stage()
       stage.run(

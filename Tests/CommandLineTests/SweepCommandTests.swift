@@ -40,7 +40,8 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  func testTheLimitIsPrintedFirst() {
+  func testTheLimitIsPrintedFirst() throws {
+    try LongRun.require()
     let rows: [(vary: [String], find: String, answer: String, line: UInt)] = [
       (
         ["duration=20s..100s"], "client.failed <= 60",
@@ -87,6 +88,7 @@ final class SweepCommandTests: XCTestCase {
 
   /// Cached runs are not simulated again, and the output does not depend on the number of threads.
   func testASweepResumesFromItsCache() throws {
+    try LongRun.require()
     try withFolder { folder in
       var words = scenario + ["--vary", "duration=20s,60s,100s", "--keep", "\(folder)/runs"]
       words += ["--seeds", "1..2"]
@@ -147,6 +149,7 @@ final class SweepCommandTests: XCTestCase {
   }
 
   func testASweepOfTheKubeletsLoadSkipsNoRenewalsAndReusesNoRunThatDid() throws {
+    try LongRun.require()
     let rows: [(words: [String], skips: Bool)] = [
       (["--vary", "toleration=1m..2m"], true),
       (["--vary", "toleration=1m..2m", "--find", "client.failed < 1"], false),

@@ -47,6 +47,7 @@ final class SystemTracePropertyTests: XCTestCase {
 
   /// An ordinary run measures the lag of the writes in a window that holds only the traced one.
   func testAnObjectArrivesAfterTheMeasuredLag() throws {
+    try LongRun.require()
     var copies = 0
     try forEverySeed(count: LongRun.choose(quick: 1, sample: 30, long: 500)) { draws in
       let text = federation(&draws)

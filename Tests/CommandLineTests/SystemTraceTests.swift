@@ -16,6 +16,7 @@ final class SystemTraceTests: XCTestCase {
   }
 
   func testAServiceSaysWhyACallerKeepsADeadEndpoint() throws {
+    try LongRun.require()
     let (loss, removal) = (
       "kind: regionLoss, region: us-east-1",
       "kind: endpoints, service: shop, group: us-east-1, ready: 0"
@@ -30,6 +31,7 @@ final class SystemTraceTests: XCTestCase {
   }
 
   func testAWatchThatHasTimedOutIsNotCalledUndetected() throws {
+    try LongRun.require()
     let scenario = """
       duration: 120s
       regions: [us-east-1, eu-west-1]
@@ -43,6 +45,7 @@ final class SystemTraceTests: XCTestCase {
   }
 
   func testAHubWithoutAnotherClusterIsNotBlamedForItsToleration() throws {
+    try LongRun.require()
     let scenario = """
       duration: 120s
       regions: [us-east-1, eu-west-1]

@@ -41,6 +41,7 @@ final class ToolFormatTests: XCTestCase {
   }
 
   func testEachLineOfNDJSONIsAnObject() throws {
+    try LongRun.require()
     let lines = try document(.ndjson).split(separator: "\n")
     XCTAssertGreaterThan(lines.count, 50)
     for line in lines {

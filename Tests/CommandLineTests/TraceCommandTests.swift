@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -81,6 +82,7 @@ final class TraceCommandTests: XCTestCase {
   }
 
   func testWhatIsWrittenPassesAndEndsAsTheSimulation() throws {
+    try LongRun.require()
     try withFolder { folder in
       for (name, text) in stories {
         for seed in [1] {
@@ -138,6 +140,7 @@ final class TraceCommandTests: XCTestCase {
   }
 
   func testUntilCutsTheStory() throws {
+    try LongRun.require()
     let text = scenario(members: #"{ "a": 3 }"#)
     func script(_ options: String...) -> (text: String, complaint: String) {
       let stage = Stage(input: text)

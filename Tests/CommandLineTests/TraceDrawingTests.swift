@@ -50,6 +50,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testOptionsChooseARequestThatFailsAndItSaysWhy() throws {
+    try LongRun.require()
     let trace = try XCTUnwrap(
       PrintedTrace.of(scenario(faults: loss), ["--at", "3s", "--from", "near"]))
     XCTAssertEqual(trace.region, "near")
@@ -59,6 +60,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testAPausedMemberOrASlowDiskIsNamedAsTheCause() throws {
+    try LongRun.require()
     let pause = scenario(faults: "{ at: 3s, for: 5s, kind: pause, target: leader }")
     let failed = try XCTUnwrap(PrintedTrace.of(pause, ["--at", "3s", "--from", "near"]))
     XCTAssertTrue(failed.conclusion.contains("home-a does not run for"), failed.conclusion)
@@ -70,6 +72,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testTheTimesOfAnElectionCountFromItsFault() throws {
+    try LongRun.require()
     let stall = scenario(faults: "{ at: 3s, for: 4s, kind: slowDisk, target: leader, extra: 4s }")
     let trace = try XCTUnwrap(PrintedTrace.of(stall, ["--follow", "election"]))
     XCTAssertTrue(trace.conclusion.contains("sends no heartbeats"), trace.conclusion)
@@ -78,6 +81,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testARaftLoopThatIsShortOfCPUWaitsForItsProcessor() throws {
+    try LongRun.require()
     for members in [1, 3] {
       let busy = """
         duration: 400ms
@@ -96,6 +100,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testAnElectionRunsFromTheFaultUntilTheWinnerServes() throws {
+    try LongRun.require()
     let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss), ["--follow", "election"]))
     XCTAssertEqual(trace.steps.first?.text, "home is lost")
     XCTAssertEqual(
@@ -106,6 +111,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testAnElectionThatIsNeverWonSaysWhy() throws {
+    try LongRun.require()
     let options = ["--follow", "election"]
     let minority = try XCTUnwrap(
       PrintedTrace.of(scenario(members: "home: 2, far: 1", faults: loss), options))
@@ -132,6 +138,7 @@ final class TraceDrawingTests: XCTestCase {
   }
 
   func testManyMembersFitEveryWidthAndThoseThatDecideGetLanes() throws {
+    try LongRun.require()
     let many = scenario(members: "home: 3, near: 3, far: 3", faults: loss)
     for (subject, width) in LongRun.cases([
       ("write", 80), ("election", 80), ("read", 60), ("write", 120),

@@ -70,6 +70,7 @@ final class TracePropertyTests: XCTestCase {
   private var count: UInt64 { LongRun.choose(quick: 2, sample: 40, long: 1_000) }
 
   func testTheStepsOfARequestAddUpAndItsQuorumIsAMajority() throws {
+    try LongRun.require()
     var quorums = 0
     try forEverySeed(count: count) { draws in
       let cluster = RandomCluster(&draws)
@@ -154,6 +155,7 @@ final class TracePropertyTests: XCTestCase {
   }
 
   func testTracingDoesNotChangeTheRun() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 5)) { draws in
       let cluster = RandomCluster(&draws)
       let (plan, seed) = (try cluster.plan(), UInt64(cluster.seed))

@@ -10,7 +10,7 @@ final class ScriptWriterTests: XCTestCase {
   func testScriptsOfRandomGroupsPass() throws {
     var tally: [String: Int] = [:]
     var entries: UInt64 = 0
-    try forEverySeed(count: 20) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 2, long: 20)) { draws in
       var group = try ExportedGroup(&draws)
       do throws(ExportProblem) {
         for _ in 0..<1200 {

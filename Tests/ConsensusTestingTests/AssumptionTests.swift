@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import XCTest
 
 @testable import ConsensusTesting
@@ -51,6 +52,7 @@ final class AssumptionTests: XCTestCase {
   }
 
   func testOnlyAMinorityIsDownOrRecovering() throws {
+    try LongRun.require()
     let reporting = Member.Options(recovery: .milliseconds(700))
     XCTAssertThrowsError(try run(reporting, invariants: [majorityIsReady]))
     let silent = Member.Options(recovery: .seconds(2), reportsRecovery: false)

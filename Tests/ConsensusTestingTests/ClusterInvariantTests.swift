@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -51,6 +52,7 @@ final class ClusterInvariantTests: XCTestCase {
 
   /// The two decisions on key 0 are hundreds of messages apart.
   func testALongTrialKeepsTheStepsOfBothDecisionsAndNamesItsTrace() throws {
+    try LongRun.require()
     struct Source: TrialSource {
       func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
         func swap(_ key: Int, _ value: Int64, at time: Int64) -> PlannedOperation {

@@ -35,6 +35,7 @@ final class DefaultTrialTests: XCTestCase {
   }
 
   func testEveryLegalOrderOfWritesPasses() throws {
+    try LongRun.require()
     for order in BlockingRaft.WriteOrder.allCases {
       let summary = try run(.init(order: order), runs: 6) { $0.kind == .crashAtStep }
       XCTAssertGreaterThan(summary.counts.truncations, 0, "\(order)")
@@ -43,6 +44,7 @@ final class DefaultTrialTests: XCTestCase {
   }
 
   func testANodeThatHaltsSurvivesDiskErrors() throws {
+    try LongRun.require()
     let summary = try run(.init(), runs: 6) { $0.kind == .diskFull }
     XCTAssertGreaterThan(summary.counts.writesFailed, 0)
     XCTAssertGreaterThan(summary.counts.syncsFailed, 0)
@@ -59,6 +61,7 @@ final class DefaultTrialTests: XCTestCase {
   }
 
   func testDuplicatedVotesAreFound() throws {
+    try LongRun.require()
     let example = try failure {
       try run(.init(bug: .countsDuplicateVotes), runs: 30) { $0.kind == .duplicate }
     }

@@ -46,7 +46,7 @@ final class EpisodeTests: XCTestCase {
 
   func testNoSlowedSyncOutlastsTheTimeForRecovery() {
     let configuration = SimulationConfiguration()
-    forEverySeed(count: 3_000) { draws in
+    forEverySeed(count: LongRun.choose(quick: 500, long: 3_000)) { draws in
       let trial = DefaultTrialSource().trial(seed: draws.below(1 << 40), configuration)
       for fault in trial.faults.faults where fault.kind == .diskSlow {
         let sync = trial.disk.syncMinimum + trial.disk.syncMean
@@ -120,6 +120,7 @@ final class EpisodeTests: XCTestCase {
   /// after that, and commits 2@1 without n1. When the held append arrives, n1 must replace its own
   /// 2@1.
   func testANodeMayObeyADeposedLeaderWhoseSuccessorItHasNotHeardOf() throws {
+    try LongRun.require()
     struct Source: TrialSource {
       func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
         func time(_ milliseconds: Int64) -> SimTime { .zero + .milliseconds(milliseconds) }

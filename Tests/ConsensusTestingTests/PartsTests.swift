@@ -142,7 +142,7 @@ final class PartsTests: XCTestCase {
     XCTAssertTrue(40...85 ~= crashesAlone, "\(crashesAlone)")
 
     // What is log-uniform stays in its range and reaches its ends.
-    forEverySeed(count: 300) { draws in
+    forEverySeed(count: LongRun.choose(quick: 30, long: 300)) { draws in
       let low = 1 + Int64(draws.below(1_000))
       let high = low + Int64(draws.below(1 << 40))
       let value = draws.logUniform(in: low...high)

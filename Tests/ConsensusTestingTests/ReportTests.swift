@@ -1,4 +1,5 @@
 import ConsensusTesting
+import FedsimTestSupport
 import XCTest
 
 /// Reports are small, and small trials make them readable.
@@ -16,6 +17,7 @@ final class ReportTests: XCTestCase {
   }
 
   func testACounterexampleIsSmallAndItsReportFits() throws {
+    try LongRun.require()
     let example = try example()
     let trial = example.trial
     XCTAssertLessThanOrEqual(trial.faults.faults.count, 3, "\(example)")

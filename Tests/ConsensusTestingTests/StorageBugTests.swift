@@ -64,6 +64,7 @@ final class StorageBugTests: XCTestCase {
   }
 
   func testASmallRecordTearsUnlessTheStorageGuaranteesOtherwise() throws {
+    try LongRun.require()
     for campaign in 0..<LongRun.choose(quick: 1, long: 10) {
       XCTAssertThrowsError(try run(.keepsTornTail, campaign: campaign) { _ in }) {
         XCTAssertTrue("\($0)".contains(/tore a write to data|in place of a write/), "\($0)")

@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import XCTest
 
 @testable import ConsensusTesting
@@ -54,7 +55,8 @@ final class StormTests: XCTestCase {
     }
   }
 
-  func testATimerLoopIsNamed() {
+  func testATimerLoopIsNamed() throws {
+    try LongRun.require()
     XCTAssertThrowsError(try run(.timerLoop)) { error in
       assertMentions(error, "without time advancing")
       assertMentions(error, "n1 timer 1 (100%)")

@@ -1,4 +1,5 @@
 import ConsensusTesting
+import FedsimTestSupport
 import XCTest
 
 /// Trials of one's own: as drawn by default, but all clients race for one key after the other, a
@@ -35,12 +36,14 @@ final class WorkedExampleTests: XCTestCase {
   }
 
   func testPaxosIsSafeAndRecovers() throws {
+    try LongRun.require()
     let summary = try simulate(Paxos.self, options: .init(), runs: 12, paxos)
     XCTAssertGreaterThan(summary.counts.crashes, 12, "\(summary)")
     XCTAssertGreaterThan(summary.counts.operationsAnswered, 1_200, "\(summary)")
   }
 
   func testPaxosThatForgetsItsPromisesIsFound() throws {
+    try LongRun.require()
     let example = try counterexample {
       try simulate(Paxos.self, options: .init(forgetsPromises: true), runs: 2_000) {
         paxos(&$0)

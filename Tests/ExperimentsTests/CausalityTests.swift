@@ -5,6 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// The story a report tells is caused by the world, not painted on.
@@ -79,6 +80,7 @@ final class CausalityTests: XCTestCase {
   /// they cross, so a reader always lacks one: the median age of the oldest is the lag less half
   /// the gap between writes.
   func testLagIsTheOneWayTimeAndTheLocalCommitAndStalenessRisesWithIt() throws {
+    try LongRun.require()
     let (near, far) = (try copies(80), try copies(160))
     XCTAssertGreaterThan(near.lag.count, 500)
     XCTAssertEqual(near.lag.quantile(partsPerMillion: 500_000), 41_000_000, accuracy: 100_000)

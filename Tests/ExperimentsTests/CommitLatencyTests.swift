@@ -63,6 +63,7 @@ final class CommitLatencyTests: XCTestCase {
   }
 
   func testPutTakesTheQuorumRoundAndTheForwarding() throws {
+    try LongRun.require()
     for seed in Self.seeds {
       let topology = random(seed)
       let expected = forwarding(topology) + quorum(topology, disks: true)

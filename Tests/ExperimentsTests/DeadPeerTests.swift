@@ -3,6 +3,7 @@ import FedsimRaftCore
 import FedsimRaftHost
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -33,6 +34,7 @@ final class DeadPeerTests: XCTestCase {
   /// Its host refuses the first append that comes, which takes at most the 10 ms between two writes
   /// and one round trip to be heard.
   func testTheHostOfADeadProcessRefusesAppends() throws {
+    try LongRun.require()
     let target = ScenarioFault.MemberTarget.member(group: 0, member: 1)
     let found = try states(
       after: .crash(target), [.milliseconds(19), .milliseconds(60), .seconds(9)])

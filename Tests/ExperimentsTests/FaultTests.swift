@@ -4,6 +4,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// Each kind of fault does what its name says, when it is told to.
@@ -109,6 +110,7 @@ final class FaultTests: XCTestCase {
 
   /// People outlive their region and go without service; programs are lost with it.
   func testRegionLossSilencesItsMembersAndWhatRunsThere() throws {
+    try LongRun.require()
     let quiet = scalar(try run([], from: 0), .operationsOffered)
     for isLost in [false, true] {
       let result = try run([fault(.regionLoss(region: 0))], from: 0, isLostWithRegion: isLost)

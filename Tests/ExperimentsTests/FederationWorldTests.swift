@@ -5,6 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// Local clusters over real Raft groups: what is copied, what a cut does, who answers a name.
@@ -41,6 +42,7 @@ final class FederationWorldTests: XCTestCase {
   }
 
   func testCutHealsWithoutAListAndEveryCopyArrives() throws {
+    try LongRun.require()
     var builder = builder()
     builder.faults = [
       ScenarioFault(
@@ -67,6 +69,7 @@ final class FederationWorldTests: XCTestCase {
   }
 
   func testLostRegionComesBackAndCatchesUp() throws {
+    try LongRun.require()
     var builder = builder()
     builder.duration = .seconds(42)
     builder.faults = [
@@ -95,6 +98,7 @@ final class FederationWorldTests: XCTestCase {
   }
 
   func testNameIsAnsweredLocallyThenFromAfarWhenTheLocalEndpointsAreGone() throws {
+    try LongRun.require()
     var service = ServicePlan(
       name: "api", namespace: "shop",
       backends: [.init(group: 0, endpoints: 3), .init(group: 1, endpoints: 3)])
@@ -130,6 +134,7 @@ final class FederationWorldTests: XCTestCase {
   /// r2 has no endpoints of its own and calls those of r1, the nearest, which are lost. The answer
   /// to its last lookup is used as long as it may be; if nobody withdraws them, so are the next.
   func testCallsGoToTheLostUntilTheyAreWithdrawn() throws {
+    try LongRun.require()
     var service = ServicePlan(
       name: "api", namespace: "shop",
       backends: [.init(group: 0, endpoints: 3), .init(group: 1, endpoints: 3)])

@@ -5,6 +5,7 @@ import FedsimRaftHost
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -35,6 +36,7 @@ final class GroupHistoryTests: XCTestCase {
   }
 
   func testWatchingChangesNothing() throws {
+    try LongRun.require()
     var plain = try Simulation(plan: plan, seed: 3)
     plain.start()
     var watched = try Simulation(plan: plan, seed: 3)

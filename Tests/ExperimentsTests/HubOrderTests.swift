@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -20,7 +21,7 @@ final class HubOrderTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "t.json")
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-    return try Experiment(plan: plan).run(seed: 1)
+    return try plan.simulated().runs[0]
   }
 
   private static let writes = """
@@ -49,6 +50,7 @@ final class HubOrderTests: XCTestCase {
 
   /// A cluster whose objects fit nowhere else is not empty, whatever its operator was told.
   func testADrainFailsWhereNothingElseFits() throws {
+    try LongRun.require()
     let drain = """
       "steps": [{ "at": "10s", "do": "drainCluster", "group": "aws:eu-west-1" }]
       """
@@ -73,6 +75,7 @@ final class HubOrderTests: XCTestCase {
 
   /// The hub hears at once that a cluster turns it away, and serves the others meanwhile.
   func testRefusedWritesDoNotHoldUpOthers() throws {
+    try LongRun.require()
     func lag(_ refuse: Bool) throws -> Int64 {
       let result = try run(
         "\"preset\": \"karmada-push\"",
@@ -90,6 +93,7 @@ final class HubOrderTests: XCTestCase {
 
   /// What is left on purpose is not missing, and what a broker may not see reaches nobody.
   func testWhatNobodyExpectsIsNotLate() throws {
+    try LongRun.require()
     let deletes = Self.writes.replacingOccurrences(
       of: "\"keys\"", with: "\"mix\": { \"put\": 3, \"delete\": 1 }, \"keys\"")
     let orphans = try run(
@@ -109,6 +113,7 @@ final class HubOrderTests: XCTestCase {
   /// By whatever they have, clusters notice who is gone, and calls go elsewhere. Linkerd's probes
   /// wait 30 s each for an answer, and it takes three.
   func testThoseWhoAreGoneAreLeftOut() throws {
+    try LongRun.require()
     for (preset, most) in [("lighthouse", 12), ("serf", 60), ("linkerd", 80)] {
       let result = try run(
         """
@@ -128,6 +133,7 @@ final class HubOrderTests: XCTestCase {
 
   /// Secondaries go on reading what they fetched, and writes need the primary.
   func testOnlyThePrimaryIsWritten() throws {
+    try LongRun.require()
     let load = """
       { "from": "aws:eu-west-1", "arrivals": { "fixed": "4/s" }, "timeout": "1s",
         "mix": { "put": 1, "serializableGet": 1 }, "keys": { "count": 5, "exist": true } }
@@ -196,6 +202,7 @@ final class HubOrderTests: XCTestCase {
   /// Cilium CFP-41953: a service object of 787 KiB in 11 clusters of 1,000 nodes costs 7.5 GiB each
   /// time that it changes.
   func testWhatAChangeCostsWhereEveryNodeWatches() throws {
+    try LongRun.require()
     let regions = [
       "us-east-1", "us-east-2", "us-west-1", "us-west-2", "eu-west-1", "eu-west-2", "eu-west-3",
       "eu-central-1", "eu-north-1", "ap-northeast-1", "ap-southeast-1",
@@ -210,7 +217,7 @@ final class HubOrderTests: XCTestCase {
             "during": \(writes), "valueSize": "787KiB", "keys": { "count": 1, "exist": true } }] }
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "t.json")
-      let result = try Experiment(plan: XCTUnwrap(read.plan, "\(read.diagnostics)")).run(seed: 1)
+      let result = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 1).runs[0]
       return result.records.filter { $0.metric == .wanBytes }.reduce(0) { sum, record in
         if case .scalar(let value) = record.value { sum + value } else { sum }
       }
@@ -222,6 +229,7 @@ final class HubOrderTests: XCTestCase {
 
   /// What a hub writes since it takes members for dead has a cause.
   func testAHubThatIsAheadIsNotRestless() throws {
+    try LongRun.require()
     let result = try run(
       "\"preset\": \"ocm\", \"clocksAhead\": { \"aws:us-east-1\": \"4m\" }", "\"faults\": []",
       for: "200s")

@@ -91,6 +91,7 @@ final class IndependentClusterTests: XCTestCase {
   }
 
   func testAnEtcdClusterThatIsNotNamedIsUnaffected() throws {
+    try LongRun.require()
     try check(Self.etcdClusters, events(forKubernetes: false), atLeast: 30)
   }
 

@@ -61,6 +61,7 @@ final class KeyEffectTests: XCTestCase {
   }
 
   func testTheProcessingTimesOfEtcd() throws {
+    try LongRun.require()
     try check(etcd(""), "groups.0.processing.requestMegabyte=200ms", .writeLatency, .p50)
     try check(
       etcd(""), "groups.0.processing.walWrite=10ms", .writeLatency, .p50)

@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -24,7 +25,7 @@ final class LostServerTests: XCTestCase {
           "federation.health=\(health)",
         ]
       ).plan
-      let result = try Experiment(plan: XCTUnwrap(plan)).run(seed: 1)
+      let result = try XCTUnwrap(plan).simulated(seed: 1).runs[0]
       XCTAssertEqual(result.violations, [], health)
       let detected = try XCTUnwrap(
         result.histogram(.failover, filter: Labels([.init(.kind, "detected")])), health)

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimTestSupport
 import XCTest
 
 /// `etcdctl make-mirror` beside its source and beside its destination.
@@ -25,6 +26,7 @@ final class MakeMirrorTests: XCTestCase {
   private func exits(_ outcome: Outcome) -> Int64 { outcome.sum(.agentExits, [.region: "b"]) }
 
   func testBesideTheSourceItCopiesOneRevisionPerRoundTrip() throws {
+    try LongRun.require()
     for roundTrip in [100, 160] {
       let source = try run("mirrorBeside: source", roundTrip: roundTrip, rate: 20)
       XCTAssertEqual(source.seconds(.syncLag), 0.4 * Double(roundTrip) - 20, accuracy: 1)
@@ -35,6 +37,7 @@ final class MakeMirrorTests: XCTestCase {
   }
 
   func testWhichCutsEndIt() throws {
+    try LongRun.require()
     for (place, cut, compacts, ends) in [
       ("source", 3, true, false), ("source", 10, false, true), ("destination", 3, true, false),
       ("destination", 40, false, false), ("destination", 10, true, true),

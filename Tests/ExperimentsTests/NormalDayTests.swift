@@ -2,6 +2,8 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
+import FedsimTestSupport
 import XCTest
 
 /// What counts as a normal day, when measuring begins, and who is led.
@@ -16,7 +18,7 @@ final class NormalDayTests: XCTestCase {
         ] }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "day")
-    return try Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)")).run(seed: 3)
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 3).runs[0]
   }
 
   private func value(_ result: SeedResult, _ metric: Metric, _ phase: RunPhase? = nil) -> Int64 {
@@ -31,6 +33,7 @@ final class NormalDayTests: XCTestCase {
   private let group = "\"groups\": [{ \"name\": \"etcd\", \"members\": { \"a\": 3 } }]"
 
   func testTheFirstElectionIsNoServiceUnlessTheScenarioSaysSo() throws {
+    try LongRun.require()
     let usual = try result(group, for: "20s")
     let begin = try XCTUnwrap(usual.measuredFrom)
     XCTAssertTrue((100_000_000...8_000_000_000).contains(begin), "\(begin)")
@@ -41,6 +44,7 @@ final class NormalDayTests: XCTestCase {
   }
 
   func testAFaultLastsUntilServiceIsAsBefore() throws {
+    try LongRun.require()
     let fault = "\"faults\": [{ \"at\": \"10s\", \"for\": \"5s\", \"kind\": \"pause\", "
     let result = try result("\(group), \(fault) \"target\": \"etcd/leader\" }]")
     let stretch = try XCTUnwrap(result.disturbances.first)
@@ -54,6 +58,7 @@ final class NormalDayTests: XCTestCase {
 
   /// A leader that is paused, cut off or dead leads nobody, whatever it believes.
   func testWhoeverNoMajorityReachesDoesNotLead() throws {
+    try LongRun.require()
     let far = ["b", "c"].map { "\"\($0)\": \"20ms\"" }.joined(separator: ",")
     let regions = """
       { "name": "a", "rtt": { \(far) } }, { "name": "b", "rtt": { "c": "20ms" } }, "c"
@@ -84,6 +89,7 @@ final class NormalDayTests: XCTestCase {
     """
 
   func testANewMemberFetchesWhatIsThere() throws {
+    try LongRun.require()
     let text = """
       { "duration": "60s", \(store)
         "groups": [{ "name": "etcd", "members": { "a": 3 } }],

@@ -4,6 +4,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -33,6 +34,7 @@ final class OverlappingFaultTests: XCTestCase {
   }
 
   func testLinksAreAsTheFaultsInForceHaveThem() throws {
+    try LongRun.require()
     let plan = builder([
       (.linkDelay(from: 0, to: 1, oneWay: .milliseconds(200), bothWays: true), 10, 20),
       (.linkLoss(from: 1, to: 0, partsPerMillion: 50_000, bothWays: false), 20, 20),
@@ -49,6 +51,7 @@ final class OverlappingFaultTests: XCTestCase {
   }
 
   func testAMemberIsDownOrFrozenUntilTheLastFaultIsOver() throws {
+    try LongRun.require()
     let member = ScenarioFault.MemberTarget.member(group: 0, member: 2)
     let rows: [(ScenarioFault.Kind, ScenarioFault.Kind)] = [
       (.crash(member), .regionLoss(region: 2)), (.crash(member), .crash(member)),
@@ -68,6 +71,7 @@ final class OverlappingFaultTests: XCTestCase {
 
   /// An operator whose patience ends leaves the member running, or to run after the fault.
   func testARestartThatIsGivenUpLeavesNobodyStopped() throws {
+    try LongRun.require()
     for patience in [SimDuration.milliseconds(50), .seconds(3), .seconds(15)] {
       var builder = builder([])
       builder.steps = [
@@ -99,6 +103,7 @@ final class OverlappingFaultTests: XCTestCase {
 
   /// People watch from outside of the region that is lost, and go on.
   func testWatchersOutliveTheirRegion() throws {
+    try LongRun.require()
     var events: [Int64] = []
     for isLost in [false, true] {
       var builder = builder([(.regionLoss(region: 1), 10, 20)])
@@ -122,6 +127,7 @@ final class OverlappingFaultTests: XCTestCase {
 
   /// Neither a store of many gigabytes nor a world without delays stops the simulator.
   func testExtremesComeToAnEnd() throws {
+    try LongRun.require()
     XCTAssertEqual(SimDuration(bytes: 40_000_000_000, perSecond: 20_000_000_000), .seconds(2))
     XCTAssertEqual(SimDuration(bytes: .max, perSecond: 1), SimDuration(nanoseconds: .max))
     var builder = PlanBuilder(roundTripsInMilliseconds: [[0]])

@@ -18,6 +18,7 @@ final class OverloadTests: XCTestCase {
   }
 
   func testAHubAtItsLimitIsOverloadedAlsoDuringAnOutage() throws {
+    try LongRun.require()
     let outcome = try simulate(
       yaml: Self.hub,
       [
@@ -28,6 +29,7 @@ final class OverloadTests: XCTestCase {
   }
 
   func testALinkIsAnOverloadAfterAFaultOnlyIfItCannotCarryTheLoad() throws {
+    try LongRun.require()
     let yaml = """
       duration: 20s
       regions: [{ name: a, rtt: { b: 20ms, c: 20ms } }, { name: b, rtt: { c: 20ms } }, c]

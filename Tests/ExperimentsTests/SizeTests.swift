@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -30,6 +31,7 @@ final class SizeTests: XCTestCase {
   /// Each megabyte is copied (8 ms) and written to the log at 200 MB/s; a follower decodes it, too
   /// (2 ms), and writes it while its leader does.
   func testAMegabyteTakesItsTime() throws {
+    try LongRun.require()
     for megabytes in [0.25, 1, 1.4] {
       let bytes = Int(megabytes * 1_000_000)
       let copied = 8 * (megabytes - 0.004096)
@@ -48,6 +50,7 @@ final class SizeTests: XCTestCase {
   /// Large answers are put together beside one another and beside everything else, and share the
   /// link with it.
   func testALargeListHoldsUpNothingElse() throws {
+    try LongRun.require()
     var builder = PlanBuilder(roundTripsInMilliseconds: [[0, 10], [10, 0]])
     builder.bytesPerSecond = 1_250_000_000
     builder.duration = .seconds(30)

@@ -4,6 +4,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// What operators do works as in etcd, and what it costs is measured.
@@ -57,6 +58,7 @@ final class StepRunTests: XCTestCase {
   }
 
   func testALearnerJoinsAndIsPromotedWithoutAnOutage() throws {
+    try LongRun.require()
     let result = try run([
       .addMember(group: 0, member: 3, isLearner: true), .promoteMember(group: 0, member: 3),
     ])
@@ -68,12 +70,14 @@ final class StepRunTests: XCTestCase {
 
   /// The new member is beside the clients: once it counts, a quorum of four still needs two others.
   func testAChangeTakesOneRoundTripOfAQuorum() throws {
+    try LongRun.require()
     let result = try run([.addMember(group: 0, member: 3, isLearner: true)])
     XCTAssertEqual(Double(took(result, 0)) / 1e6, 41, accuracy: 3)
   }
 
   /// Its clients wait until the copy is made; it keeps the lead, and others serve on.
   func testALeaderThatIsDefragmentedAppliesNothingAndKeepsTheLead() throws {
+    try LongRun.require()
     for (member, seconds) in [(0, 6.0), (1, 0)] {
       let step = StepPlan.Kind.defragment(group: 0, members: [], takes: .seconds(6))
       for operation in [LoadPlan.Operation.put, .linearizableGet] {
@@ -176,6 +180,7 @@ final class StepRunTests: XCTestCase {
 
   /// Pre-vote off: a member that was cut off deposes the leader when it is back. On: it does not.
   func testAnUpgradeTurnsPreVoteOn() throws {
+    try LongRun.require()
     var change = StepPlan.MemberChange()
     change.preVote = true
     func cut(at second: Int64) -> ScenarioFault {
@@ -220,6 +225,7 @@ final class StepRunTests: XCTestCase {
   }
 
   func testWhatASnapshotLacksIsCounted() throws {
+    try LongRun.require()
     let result = try run(
       [
         .loseForever(.region(0)), .loseForever(.region(1)), .loseForever(.region(2)),
@@ -262,6 +268,7 @@ final class StepRunTests: XCTestCase {
   }
 
   func testTheSameStepsGiveTheSameDigest() throws {
+    try LongRun.require()
     let steps: [StepPlan.Kind] = [
       .loseForever(.member(group: 0, member: 1)), .replaceMember(group: 0, old: 1, new: 3),
     ]

@@ -30,6 +30,7 @@ final class SystemHabitTests: XCTestCase {
 
   /// Nothing befalls anybody, so that nobody may be found lost, from the first probe on.
   func testHubsThatProbeFindNoHealthyMemberLost() throws {
+    try LongRun.require()
     for preset in ["karmada-push", "kubefed", "federation-v1"] {
       for seed in 1...LongRun.choose(quick: 1, long: 8) {
         let result = try run("\"preset\": \"\(preset)\"", for: "45s", seed: UInt64(seed))
@@ -61,6 +62,7 @@ final class SystemHabitTests: XCTestCase {
   /// Consul's peers begin each connection with all they export (peerstream/stream_resources.go);
   /// informers whose connection was refused go on from where they were.
   func testOnlyConsulsPeersSendAllAnewAfterARefusal() throws {
+    try LongRun.require()
     for (preset, isAnew) in [("consul-peering", true), ("istio", false)] {
       let result = try run(
         #""preset": "\#(preset)""#,
@@ -80,6 +82,7 @@ final class SystemHabitTests: XCTestCase {
 
   /// Whether the run ends within the backlog or long after it.
   func testABacklogBehindALimitBreaksNoPromise() throws {
+    try LongRun.require()
     for preset in LongRun.cases(["karmada-pull", "karmada-push", "ocm", "consul-wan"]) {
       for duration in ["25s", preset == "karmada-push" ? "1000s" : "320s"] {
         let result = try run(
@@ -120,6 +123,7 @@ final class SystemHabitTests: XCTestCase {
   /// KubeFed writes one object into all its clusters, and then the next: as many a second as there
   /// are calls to the farthest one after the other.
   func testKubeFedWritesOneObjectAfterTheOther() throws {
+    try LongRun.require()
     func longestLag(_ controllers: String) throws -> Int64 {
       let load = """
         "arrivals": { "fixed": "20/s" }, "during": ["5s", "10s"],
@@ -139,6 +143,7 @@ final class SystemHabitTests: XCTestCase {
 
   /// Its members mirror the hub for services, and that says nothing of what was pushed to them.
   func testAPushedMemberThatRestartsLosesWhatWasDeletedMeanwhile() throws {
+    try LongRun.require()
     for seed: UInt64 in 1...LongRun.choose(quick: 1, long: 3) {
       let result = try run(
         #""preset": "karmada-push", "services": [{ "name": "s", "replicas": 1 }]"#,
@@ -155,6 +160,7 @@ final class SystemHabitTests: XCTestCase {
   }
 
   func testWhoForgetsServicesWithARestart() throws {
+    try LongRun.require()
     let service = #"{ "name": "s", "endpoints": { "aws:eu-west-1": 1 } }"#
     for (preset, forgets) in [("istio", true), ("clustermesh", true), ("linkerd", false)] {
       let result = try run(
@@ -169,6 +175,7 @@ final class SystemHabitTests: XCTestCase {
   }
 
   func testClustersWithoutAHubNoticeALossByTheirOwnRule() throws {
+    try LongRun.require()
     for (preset, seconds) in [
       ("linkerd", Int64(90)...94), ("lighthouse", 6...12), ("clustermesh", 25...40),
     ] {

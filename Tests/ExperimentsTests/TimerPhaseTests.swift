@@ -114,6 +114,7 @@ final class TimerPhaseTests: XCTestCase {
   /// Linkerd compares every 10 minutes, and its watches are reopened after 5 to 10 minutes. The
   /// edit comes after the first comparison, so only a later watch can repair it.
   func testAntiEntropyOutlivesAWatchThatIsShorterThanItsInterval() throws {
+    try LongRun.require()
     let yaml = twoClusters(
       for: 1_300,
       """

@@ -24,6 +24,7 @@ final class SwarmTests: XCTestCase {
 
   /// Those that have a careless one beside them are tried together with it.
   func testWhatConvergesConverges() throws {
+    try LongRun.require()
     let others = Set(FederationOptions.Strategy.allCases.compactMap(\.sound))
     for strategy in FederationOptions.Strategy.allCases
     where strategy.sound == nil && !others.contains(strategy) {
@@ -35,6 +36,7 @@ final class SwarmTests: XCTestCase {
 
   /// Each fixture is a trial that once failed; its `message` says how.
   func testKeptTrialsPass() throws {
+    try LongRun.require()
     let paths = Repository.files(
       below: "Tests/FederationSubjectTests/Fixtures", withExtension: "json")
     XCTAssertFalse(paths.isEmpty)
@@ -120,6 +122,7 @@ final class SwarmTests: XCTestCase {
 
   /// What is checked happens, too: a run that provokes nothing shows nothing.
   func testRunsProvokeWhatIsChecked() throws {
+    try LongRun.require()
     var (deletions, cursors, converged, withdrawn, agreed) = (0, 0, 0, 0, 0)
     let options = FederationOptions(.peerWatch)
     for seed: UInt64 in [1, 2, 3, 1_508_159_136_711_159] {

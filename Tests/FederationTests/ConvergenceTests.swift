@@ -55,7 +55,8 @@ final class ConvergenceTests: XCTestCase {
     XCTAssertNotEqual(trace(7), trace(8))
   }
 
-  func testLossDuplicatesAndReordering() {
+  func testLossDuplicatesAndReordering() throws {
+    try LongRun.require()
     forEverySeed(2) { seed in
       var options = World.Options()
       options.activeUntil = .seconds(30)
@@ -69,7 +70,8 @@ final class ConvergenceTests: XCTestCase {
   }
 
   /// A transaction of more operations than fit is torn, and still nothing goes back or is lost.
-  func testTornRevisions() {
+  func testTornRevisions() throws {
+    try LongRun.require()
     forEverySeed(2) { seed in
       var options = World.Options()
       options.activeUntil = .seconds(40)
@@ -84,7 +86,8 @@ final class ConvergenceTests: XCTestCase {
 
   /// Everything at once: restarts on both sides, members that lag, unknown outcomes, cuts, early
   /// compaction, small windows.
-  func testEverythingAtOnce() {
+  func testEverythingAtOnce() throws {
+    try LongRun.require()
     var fenced = 0
     forEverySeed(3) { seed in
       var options = World.Options()

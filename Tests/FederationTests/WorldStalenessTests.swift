@@ -92,7 +92,8 @@ final class WorldStalenessTests: XCTestCase {
     }
   }
 
-  func testAgreesWithRecomputingUnderFaults() {
+  func testAgreesWithRecomputingUnderFaults() throws {
+    try LongRun.require()
     forEverySeed(3) { seed in
       var options = FederationWorld.Options()
       options.keysPerCluster = 4

@@ -48,6 +48,7 @@ final class KeyedDrawsTests: XCTestCase {
 
   /// The n-th message of a link takes as long, whatever else is taken out of the trial.
   func testTakingSomethingOutLeavesTheOtherDrawsAlone() throws {
+    try LongRun.require()
     let whole = trial(7)
     let reference = latencies(try Plain.run(whole))
     var smaller: [(String, Trial)] = []

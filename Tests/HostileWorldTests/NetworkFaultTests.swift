@@ -126,6 +126,7 @@ final class NetworkFaultTests: XCTestCase {
   }
 
   func testLossHasItsRateAndItsBursts() throws {
+    try LongRun.require()
     for (burst, longest) in [(0, 2...12), (20, 20...200)] as [(Int64, ClosedRange<Int>)] {
       let fault = Fault(
         id: 1, .loss, .all, at: .at(.zero), numbers: [.ratePPM: 200_000, .burst: burst])

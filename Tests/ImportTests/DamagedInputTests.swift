@@ -48,6 +48,7 @@ final class DamagedInputTests: XCTestCase {
   }
 
   func testCuttingAtAnyLineFromEitherEnd() throws {
+    try LongRun.require()
     for sample in samples {
       let all = lines(sample)
       let cuts = (1..<all.count).flatMap { [all.prefix($0).joined(), all.suffix($0).joined()] }
@@ -56,6 +57,7 @@ final class DamagedInputTests: XCTestCase {
   }
 
   func testCuttingInsideTheLastLine() throws {
+    try LongRun.require()
     for sample in samples {
       let cuts = [1, 2, 3, 5, 9].map { String(sample.dropLast($0)) }
       XCTAssertEqual(try silentChanges(of: sample, cuts), [])
@@ -67,6 +69,7 @@ final class DamagedInputTests: XCTestCase {
   }
 
   func testWrapping() throws {
+    try LongRun.require()
     for sample in samples {
       XCTAssertEqual(
         try silentChanges(of: sample, [30, 61, 100].map { wrapped(sample, at: $0) }), [])

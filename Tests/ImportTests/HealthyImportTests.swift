@@ -34,6 +34,7 @@ final class HealthyImportTests: XCTestCase {
   }
 
   func testRandomApplicationsInClustersOfUnequalSize() throws {
+    try LongRun.require()
     for seed in Seeds.range(LongRun.choose(quick: 1, sample: 25, long: 400)) {
       var draws = Draws(seed: seed, .operations, 0)
       let regions = ["us-east-1", "eu-west-1", "ap-southeast-2"]
@@ -75,6 +76,7 @@ final class HealthyImportTests: XCTestCase {
   }
 
   func testAControllerPassesEachCallToOneBackendAndAllCallsNeedIt() throws {
+    try LongRun.require()
     let scenario = try M.application(
       M.served("ingress-nginx", 1, isExposed: true), M.served("web", 1), M.served("api", 1),
       M.ingress("a", to: ["web", "api"]))

@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -72,7 +73,8 @@ final class PageTests: XCTestCase {
     }
   }
 
-  func testAPageIsNeverLargerThanTwoMillionBytes() {
+  func testAPageIsNeverLargerThanTwoMillionBytes() throws {
+    try LongRun.require()
     let large = page(saying: String(repeating: "long ", count: 2_000), rows: 150)
     XCTAssertLessThan(large.utf8.count, 2_000_000)
     XCTAssertTrue(large.contains("is left out"))

@@ -22,6 +22,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testAPageOpensWithTheVerdictTheKeyFiguresAndTheOutage() throws {
+    try LongRun.require()
     let report = try comparison()
     let cover = report.cover()
     XCTAssertEqual(cover.title, "Stretched cluster vs. federation")
@@ -43,6 +44,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testAnInterruptionAndFailedExpectationsPrecedeTheSummary() throws {
+    try LongRun.require()
     let outcome = try Samples.outcomes.get()[0].interrupted(leaving: 2)
     let html = ScenarioReport([outcome], [Judgement(outcome)]).rendered(as: .html, options)
     let top = html.components(separatedBy: "class=\"lead\"")[0]
@@ -51,6 +53,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testComparedTimelinesShareTheirAxesAndLeaveOutTheWarmUp() throws {
+    try LongRun.require()
     let replays = try comparison().blocks(in: .html).flatMap { part -> [ReplayView] in
       if case .replays(let replays) = part { replays } else { [] }
     }
@@ -66,6 +69,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testEveryScenarioHasBarsHoweverFastItIs() throws {
+    try LongRun.require()
     let charts = try comparison().blocks(in: .html).flatMap { part -> [WaterfallChart] in
       if case .waterfalls(let charts) = part { charts } else { [] }
     }

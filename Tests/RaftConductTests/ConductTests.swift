@@ -3,11 +3,13 @@ import FedsimRaftConduct
 import FedsimRaftCore
 import FedsimRaftHost
 import FedsimRaftText
+import FedsimTestSupport
 import XCTest
 
 /// That what our core does is right, and that whatever is changed in it is found.
 final class ConductTests: XCTestCase {
   func testOurCoreBehaves() throws {
+    try LongRun.require()
     for seed in 1...6 as ClosedRange<UInt64> {
       let story = try Story(seed: seed * 100)
       for m in story.notes.indices {

@@ -6,6 +6,7 @@ import XCTest
 /// Trials that failed once, of our own mistakes: they pass since.
 final class KeptFailureTests: XCTestCase {
   func testWhatFailedOncePasses() throws {
+    try LongRun.require()
     let check = RaftCheck()
     // A crash between entries and the hard state that holds their term; an acknowledgement to an
     // earlier leader of what was replaced before it was written; a commit index written before the
@@ -29,6 +30,7 @@ final class KeptFailureTests: XCTestCase {
   }
 
   func testASoundMemberIsNotAccused() throws {
+    try LongRun.require()
     let check = RaftCheck()
     // A holder gives its lease back while the lessor has it revoked, and it is granted anew between
     // the two; a member hands on the question of another; an operator who waits for no answer has
@@ -44,6 +46,7 @@ final class KeptFailureTests: XCTestCase {
 
   /// With asynchronous storage, membership changes that preceded a snapshot were applied after it.
   func testChangesBeforeASnapshotDoNotCountAfterIt() throws {
+    try LongRun.require()
     for name in ["changes-before-a-snapshot-1", "changes-before-a-snapshot-2"] {
       XCTAssertEqual(try RaftCheck().runner.run(trial(name)).verdict, .pass, name)
     }
@@ -63,6 +66,7 @@ final class KeptFailureTests: XCTestCase {
 
   /// Overloads leave more behind than a slow member applies in the usual time.
   func testABacklogHasItsTime() throws {
+    try LongRun.require()
     XCTAssertEqual(try outcomeCheck.runner.run(trial("backlog-after-overloads")).verdict, .pass)
   }
 

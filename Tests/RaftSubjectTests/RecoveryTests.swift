@@ -3,6 +3,7 @@ import FedsimHostileWorld
 import FedsimRaftHost
 import FedsimRaftSubject
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 /// What a member makes of its disk when it starts again.
@@ -24,6 +25,7 @@ final class RecoveryTests: XCTestCase {
   }
 
   func testACrashAtAnyStepLosesNothing() throws {
+    try LongRun.require()
     var seed: UInt64 = 0
     for effect in StepPoint.Effect.allCases {
       for isBefore in [true, false] {
@@ -46,6 +48,7 @@ final class RecoveryTests: XCTestCase {
 
   /// etcd panics where a leader knows of more than the member's disk holds (etcd issue 10166).
   func testWhoLostItsDiskStopsWithoutAPanic() throws {
+    try LongRun.require()
     var stops = 0
     for seed in 1...4 as ClosedRange<UInt64> {
       var bench = Bench()
@@ -74,6 +77,7 @@ final class RecoveryTests: XCTestCase {
   }
 
   func testADamagedTailIsCut() throws {
+    try LongRun.require()
     var torn = 0
     for seed in 1...6 as ClosedRange<UInt64> {
       let run = try bench(.before(.sync, count: Int(seed)), seed: seed).run()

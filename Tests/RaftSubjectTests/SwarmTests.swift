@@ -4,13 +4,22 @@ import FedsimRaftHost
 import FedsimRaftSubject
 import FedsimSimKernel
 import FedsimSwarm
+import FedsimTestSupport
 import XCTest
 
 /// Our Raft under the trials that it is checked with by default.
 final class SwarmTests: XCTestCase {
   private let seeds = SweepSeeds(campaign: 1)
 
+  func testOneTrialPasses() throws {
+    let check = RaftCheck()
+    var summary = SweepSummary()
+    summary.add(seed: seeds.seed(0), try check.runner.run(check.trial(seed: seeds.seed(0))))
+    XCTAssertEqual(summary.passed, 1)
+  }
+
   func testASwarmPassesAndReachesWhatItShould() throws {
+    try LongRun.require()
     let check = RaftCheck()
     let runner = check.runner
     var summary = SweepSummary()

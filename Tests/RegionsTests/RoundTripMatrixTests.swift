@@ -1,5 +1,6 @@
 import FedsimRegions
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 final class RoundTripMatrixTests: XCTestCase {
@@ -206,6 +207,7 @@ final class RoundTripMatrixTests: XCTestCase {
   }
 
   func testTheMostRegionsThereMayBeAreAccepted() throws {
+    try LongRun.require()
     let names = (1...RoundTripMatrix.maximumRegions).map { "r\($0)" }
     XCTAssertEqual(try read("," + names.joined(separator: ",") + "\nr1,,5").names, names)
   }

@@ -100,7 +100,8 @@ final class HostileTests: XCTestCase {
     }
   }
 
-  func testNoLineIsWiderThanAskedAndNothingControlsTheTerminal() {
+  func testNoLineIsWiderThanAskedAndNothingControlsTheTerminal() throws {
+    try LongRun.require()
     for seed in 0..<8 as Range<UInt64> {
       var random = SplitMix(state: seed)
       let outcomes = (0..<(2 + random.below(3))).map { _ in outcome(&random) }
@@ -148,7 +149,8 @@ final class HostileTests: XCTestCase {
     }
   }
 
-  func testColourAddsOnlySequencesAroundTheSameText() {
+  func testColourAddsOnlySequencesAroundTheSameText() throws {
+    try LongRun.require()
     let outcomes = [
       SampleOutcome.stretched(seeds: 1..<2), SampleOutcome.federated(seeds: 1..<2),
     ]

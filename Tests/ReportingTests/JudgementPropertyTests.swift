@@ -94,6 +94,7 @@ final class JudgementPropertyTests: XCTestCase {
 
   /// A limit moved to the actual value or past it turns the verdict.
   func testMovingTheLimitFlipsTheVerdict() throws {
+    try LongRun.require()
     for seed in 0..<1_000 as Range<UInt64> {
       var random = SplitMix(state: seed)
       var naive = randomCase(&random)

@@ -28,7 +28,8 @@ final class RobustnessTests: XCTestCase {
     XCTAssertTrue(shown.hasSuffix("\n"), file: file, line: line)
   }
 
-  func testAPrefixOfATemplateIsAPlanOrAPlacedDiagnostic() {
+  func testAPrefixOfATemplateIsAPlanOrAPlacedDiagnostic() throws {
+    try LongRun.require()
     for template in Templates.all {
       let bytes = Array(template.text.utf8)
       let step = (template.name == "annotated" ? 97 : 17) * LongRun.choose(quick: 5, long: 1)
@@ -97,7 +98,7 @@ final class RobustnessTests: XCTestCase {
       "=",
       "[", "\"", "\\u", "é漢", "\u{0}", "-1", "1e9", "null",
     ]
-    forEverySeed(count: 300) { draws in
+    forEverySeed(count: LongRun.choose(quick: 50, long: 300)) { draws in
       let text = (0..<draws.int(in: 0...9)).map { _ in draws.pick(pieces) }.joined()
       let rule = ExpectationText.read(text, for: plan)
       XCTAssertEqual(rule.rule == nil, rule.diagnostics.contains { $0.severity == .error }, text)
@@ -110,7 +111,8 @@ final class RobustnessTests: XCTestCase {
     }
   }
 
-  func testLargeScenariosAreReadInBoundedTime() {
+  func testLargeScenariosAreReadInBoundedTime() throws {
+    try LongRun.require()
     let regions = (0..<128).map {
       "{ \"name\": \"r\($0)\", \"latitude\": \($0 % 90), \"longitude\": 1 }"
     }

@@ -1,6 +1,7 @@
 import FedsimPlans
 import FedsimRegions
 import FedsimScenarioFormat
+import FedsimTestSupport
 import XCTest
 
 /// Keys that are each in range, but too large together.
@@ -85,7 +86,8 @@ final class ScenarioSizeTests: XCTestCase {
     }
   }
 
-  func testEveryLimitIsEnforcedAndNamed() {
+  func testEveryLimitIsEnforcedAndNamed() throws {
+    try LongRun.require()
     for limit in SizeLimit.allCases {
       let result = read(scenario(exceeding(limit)))
       XCTAssertEqual(codes(result).filter { $0 != "W213" }, ["E109"], "\(limit)")

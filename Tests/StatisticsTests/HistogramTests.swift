@@ -14,7 +14,8 @@ final class HistogramTests: XCTestCase {
     return (0..<(1 + random.below(400))).map { _ in random.anySize() }
   }
 
-  func testQuantilesAgreeWithASortedArrayToBucketPrecision() {
+  func testQuantilesAgreeWithASortedArrayToBucketPrecision() throws {
+    try LongRun.require()
     let ranks: [Int64] = [1, 100_000, 500_000, 900_000, 950_000, 990_000, 999_000, 1_000_000]
     for seed in 0..<25 as Range<UInt64> {
       let values = sample(seed)
@@ -66,7 +67,8 @@ final class HistogramTests: XCTestCase {
     XCTAssertEqual(Histogram().mean, 0)
   }
 
-  func testMergingIsExactInAnyOrder() {
+  func testMergingIsExactInAnyOrder() throws {
+    try LongRun.require()
     for seed in 0..<15 as Range<UInt64> {
       let parts = [sample(3 * seed), sample(3 * seed + 1), sample(3 * seed + 2)]
       let whole = histogram(parts.flatMap { $0 })
@@ -143,7 +145,7 @@ final class HistogramTests: XCTestCase {
   func testPackingChangesNoValue() {
     let numbers: [Int64?] = [nil, 0, 127, 128, nil, 0, -1, .min, .max, 1 << 14]
     XCTAssertEqual(PackedIntegers(numbers).numbers, numbers)
-    forEverySeed(count: 100) { draws in
+    forEverySeed(count: LongRun.choose(quick: 10, long: 100)) { draws in
       var (dense, other) = (Histogram(), Histogram())
       for _ in 0..<draws.int(in: 0...40) {
         dense.record(Int64(1) << draws.int(in: 0...40), times: 1 << draws.int(in: 0...40))

@@ -13,7 +13,7 @@ public enum LongRun {
     }
   }
 
-  /// Skips a test that takes more than about two seconds in a debug build, unless this is a long
+  /// Skips a test that takes more than about half a second in a debug build, unless this is a long
   /// run.
   public static func require() throws {
     guard form != .quick else { throw missing("this test is slow; FEDSIM_LONG=1 runs it") }

@@ -34,6 +34,7 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testAManagedControlPlaneHasNoRemoteWorkersAndAQuorumGetsAThirdSite() throws {
+    try LongRun.require()
     var request = request([0, 3])
     (request.isManaged, request.database) = (true, .quorum)
     let designs = candidates(request)
@@ -73,6 +74,7 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testTheOrderOfRegionsChangesNoScenario() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 2)) { draws in
       let users = Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted()
       let survives = draws.pick(PlanningRequest.FailureDomain.allCases)
@@ -97,6 +99,7 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testEachDesignLosesEachOfItsRegionsAndItsHubIsApartFromTheWorkers() throws {
+    try LongRun.require()
     let request = request([0, 2, 3])
     for design in candidates(request) {
       let trials = try DesignTrial.all(of: design, request)

@@ -95,7 +95,7 @@ final class PlannerTests: XCTestCase {
   }
 
   func testFewerCandidatesNeverGiveAFasterLayout() {
-    forEverySeed(count: 100) { draws in
+    forEverySeed(count: LongRun.choose(quick: 20, long: 100)) { draws in
       let wide = request(candidates: 8, &draws)
       var narrow = wide
       narrow.candidates = wide.candidates.filter { _ in !draws.oneIn(3) }

@@ -75,6 +75,7 @@ final class ForwardedLookupTests: XCTestCase {
 
   /// Nothing of a service leaves its datacenter but answers.
   func testServicesStayAtHome() throws {
+    try LongRun.require()
     let copies = try run(#""r1": 1"#).records.filter { $0.metric == .syncLag }
     XCTAssertTrue(copies.isEmpty, "\(copies)")
   }
@@ -83,6 +84,7 @@ final class ForwardedLookupTests: XCTestCase {
   /// pool has noticed the loss 35 to 45 s later. Only those that join an attempt to connect in its
   /// last second are answered in time.
   func testLookupsStaySlowAfterALossIsNoticed() throws {
+    try LongRun.require()
     let loss = #"{ "at": "20s", "for": "70s", "kind": "regionLoss", "region": "r1" }"#
     let result = try run(#""r1": 1, "r2": 1"#, faults: loss)
     let failed = result.records.reduce(Int64(0)) { sum, record in

@@ -39,6 +39,7 @@ final class GlobalBalancerTests: XCTestCase {
   }
 
   func testDowntimeIsTheDetectionTimeAndAtMostTheTTLWheneverTheFaultStarts() throws {
+    try LongRun.require()
     let keys = ", globalBalancer: { \(probes), ttl: 10s }"
     for clusters in [federation(keys), kubernetes(keys)] {
       for start in [10, 11, 15, 19] {
@@ -60,6 +61,7 @@ final class GlobalBalancerTests: XCTestCase {
   }
 
   func testUsersStayWithALostSiteIfTheyIgnoreTheTTLOrHaveNoBalancer() throws {
+    try LongRun.require()
     let balanced = kubernetes(", globalBalancer: { \(probes), ttl: 1s }")
     for yaml in [
       scenario(lostAt: 10, load: ", ignoreTTL: 20%", balanced),

@@ -5,6 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -59,6 +60,7 @@ final class LargeOperationTests: XCTestCase {
   }
 
   func testRangesAreReads() throws {
+    try LongRun.require()
     for (operation, metric, latency) in [
       (LoadPlan.Operation.linearizableRange, Metric.readLatency, Int64(80_000_000)),
       (.serializableRange, .staleReadLatency, 0), (.deleteRange, .writeLatency, 81_000_000),
@@ -74,6 +76,7 @@ final class LargeOperationTests: XCTestCase {
   }
 
   func testWhatIsTooLargeIsRefusedWithEtcdsWords() throws {
+    try LongRun.require()
     var many = builder(.txn)
     many.loads[0].shape.puts = 129
     var most = builder(.txn)
@@ -123,6 +126,7 @@ final class LargeOperationTests: XCTestCase {
   }
 
   func testAnAlarmLastsUntilItIsDisarmed() throws {
+    try LongRun.require()
     for isDisarmed in [false, true] {
       var builder = builder(.put)
       builder.duration = .seconds(30)
@@ -143,6 +147,7 @@ final class LargeOperationTests: XCTestCase {
   }
 
   func testATimeoutAcrossAnElectionSaysSo() throws {
+    try LongRun.require()
     // The leader is cut off from the others, but not from its clients, and is elected again.
     var builder = builder(.put, region: 0)
     builder.loads[0].arrivals = .fixed(gap: .milliseconds(100))
@@ -160,6 +165,7 @@ final class LargeOperationTests: XCTestCase {
   /// Writes that were forwarded to a leader that was dead already: the member that then won the
   /// election says so, and only of those from shortly before it did.
   func testTimeoutsAfterALeaderDiedSaySo() throws {
+    try LongRun.require()
     var builder = builder(.put, region: 1)
     builder.groups[0].preferredLeaderRegion = 0
     builder.loads = [1, 2].map { region in

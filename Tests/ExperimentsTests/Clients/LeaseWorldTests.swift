@@ -62,6 +62,7 @@ final class LeaseWorldTests: XCTestCase {
   }
 
   func testLeasesOutliveTheLeaderThatCountsTheirTime() throws {
+    try LongRun.require()
     for seed in UInt64(1)...4 {
       var builder = builder(holders: 1, ttl: 4)
       builder.duration = .seconds(30)

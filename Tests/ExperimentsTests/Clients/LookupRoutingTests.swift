@@ -118,6 +118,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testNomadRefusesAtOnceWhenSerfHasFailedTheRegion() throws {
+    try LongRun.require()
     let result = try run(
       preset: "nomad", seconds: 120, loads: [load("late", 100..<110)], faults: [cut(for: 105)])
     XCTAssertEqual(errors(result), [])
@@ -125,6 +126,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testOnlyStaleAndDirectLookupsSurviveTheLossOfTheLocalQuorum() throws {
+    try LongRun.require()
     let loads = [
       load("query", 30..<40), load("stale", 30..<40, Self.stale),
       load("direct", 30..<40, Self.direct), load("call", 30..<40, operation: "call"),
@@ -136,6 +138,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testTheDefaultModeWaitsForTheRemoteElection() throws {
+    try LongRun.require()
     for (preset, mode, lost) in [
       ("consul-wan", "default", 4...15), ("consul-wan", "consistent", 4...15),
       ("consul-wan", "stale", 0...3), ("nomad", "default", 1...25),
@@ -167,6 +170,7 @@ final class LookupRoutingTests: XCTestCase {
 
   /// The LAN pool takes 4 s to confirm a suspicion with two other members, and 11.4 s with one.
   func testAnAgentLeavesSilentServersWhenTheLANPoolMarksThemFailed() throws {
+    try LongRun.require()
     let loads = [load("all", 9..<40, Self.direct)]
     let lost = try [["a", "b"], ["b", "c"], ["a", "c"]].map { servers in
       let faults = servers.map {
@@ -179,6 +183,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testLookupsThatClientsHaveGivenUpAreForgotten() throws {
+    try LongRun.require()
     let lookups = load("all", 2..<200, Self.direct).replacing("60s", with: "1s")
     let faults = [cut(for: 60), crash("r0/r0a"), crash("r1/r1b")]
     let plan = try XCTUnwrap(read(seconds: 210, loads: [lookups], faults: faults).plan)

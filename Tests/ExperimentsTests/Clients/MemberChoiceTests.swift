@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 /// Which members clients ask, and what becomes of them when one is lost.
@@ -37,6 +38,7 @@ final class MemberChoiceTests: XCTestCase {
   }
 
   func testAShortTimeOutMakesNoOutageLonger() throws {
+    try LongRun.require()
     for timeout in [SimDuration.milliseconds(500), .seconds(1), .seconds(5)] {
       let result = try run(.put, .crash(.leader(group: 0))) { $0.timeout = timeout }
       let outage = scalar(result, .outage)
@@ -47,6 +49,7 @@ final class MemberChoiceTests: XCTestCase {
   /// A follower that hears the others but not its leader answers no write, and is nobody's choice
   /// once its clients find that another knows the leader.
   func testClientsLeaveAMemberThatHasLostItsLeader() throws {
+    try LongRun.require()
     let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.member(group: 0, member: 0)], bothWays: true)
     for timeout in [SimDuration.seconds(3), .seconds(9)] {
@@ -56,6 +59,7 @@ final class MemberChoiceTests: XCTestCase {
   }
 
   func testTheChoiceDecidesHowFarRequestsGo() throws {
+    try LongRun.require()
     let rows: [(choice: LoadPlan.MemberChoice, member: Int?, milliseconds: ClosedRange<Int64>)] = [
       (.nearest, nil, 0...0), (.own, nil, 0...0), (.inTurn, nil, 0...50), (.nearest, 2, 50...50),
       (.leader, nil, 40...40),
@@ -74,6 +78,7 @@ final class MemberChoiceTests: XCTestCase {
 
   /// Each request of a chain takes what the first takes.
   func testRequestsInAChainFollowOneAnother() throws {
+    try LongRun.require()
     let rows: [(operation: LoadPlan.Operation, metric: Metric)] = [
       (.put, .writeLatency), (.linearizableGet, .readLatency),
     ]
@@ -91,6 +96,7 @@ final class MemberChoiceTests: XCTestCase {
   /// Requests go to an unresponsive member until the client detects the dead connection, which
   /// takes at most 10 s with keepalives.
   func testASilentConnectionIsLeftWhenItsKeepaliveEnds() throws {
+    try LongRun.require()
     let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
     )
@@ -110,6 +116,7 @@ final class MemberChoiceTests: XCTestCase {
 
   /// Requests need not time out for that: reads go elsewhere with the connection, writes fail.
   func testWithItsConnectionARequestEnds() throws {
+    try LongRun.require()
     let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
     )

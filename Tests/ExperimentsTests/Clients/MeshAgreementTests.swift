@@ -88,6 +88,7 @@ final class MeshAgreementTests: XCTestCase {
   }
 
   func testAProxyEjectsALostClusterAndAClientsRetryDoesNotKnowIt() throws {
+    try LongRun.require()
     for form in Form.allCases {
       let ejecting = "preset: istio, endpointChoice: ambassador"
       let proxied = try simulate(yaml: scenario(form, .clusterLost, ejecting, seconds: 26))
@@ -147,6 +148,7 @@ final class MeshAgreementTests: XCTestCase {
   }
 
   func testADNSCacheIsBlamedOnlyIfTheClusterKnowsBetter() throws {
+    try LongRun.require()
     let gone = #"faults=[{"at":"20s","kind":"endpoints","service":"web","group":"b","ready":0}]"#
     let table: [(keys: String, overrides: [String], cause: Blocker)] = [
       ("", [gone], .nameCache), ("", [gone, "load.0.ignoreTTL=100%"], .ignoredTTL),
@@ -193,6 +195,7 @@ final class MeshAgreementTests: XCTestCase {
   }
 
   func testEndpointsInOneRegionStayThere() throws {
+    try LongRun.require()
     let text = """
       duration: 100s
       regions: [{ name: a, zones: 1 }, { name: b, zones: 1, rtt: { a: 2ms } }]

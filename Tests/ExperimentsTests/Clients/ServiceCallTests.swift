@@ -4,7 +4,9 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -37,7 +39,7 @@ final class ServiceCallTests: XCTestCase {
       }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "test.json")
-    return try Experiment(plan: XCTUnwrap(read.plan, "\(read.diagnostics)")).run(seed: 1)
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 1).runs[0]
   }
 
   /// Least and most milliseconds of a call that was answered.
@@ -65,6 +67,7 @@ final class ServiceCallTests: XCTestCase {
   }
 
   func testPodsOfOneClusterHaveNames() throws {
+    try LongRun.require()
     let web = #"{ "name": "web", "endpoints": { "r0": 1, "r1": 1, "r2": 1 } }"#
     for (key, expected) in [("", 0), (#", "in": "r1""#, 40), (#", "in": "r2""#, 100)] {
       let result = try run(web, load: #""service": "web""# + key)
@@ -74,6 +77,7 @@ final class ServiceCallTests: XCTestCase {
   }
 
   func testAnIngressPassesOnWhatItsRoutesSay() throws {
+    try LongRun.require()
     let services = """
       { "name": "shop", "endpoints": { "r2": 1 } }, { "name": "cart", "endpoints": { "r1": 1 } },
       { "name": "empty", "endpoints": { "r1": 0 } },
@@ -92,6 +96,7 @@ final class ServiceCallTests: XCTestCase {
   }
 
   func testEachAddressStaysWhereItWasServed() throws {
+    try LongRun.require()
     let web = #"{ "name": "web", "endpoints": { "r1": 3, "r2": 3 }"#
     let wandering = try latency(run(web + " }", choice: "all", load: #""service": "web""#))
     XCTAssertEqual(wandering, [40, 100])

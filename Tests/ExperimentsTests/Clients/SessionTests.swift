@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -16,7 +17,7 @@ final class SessionTests: XCTestCase {
         "duration=14s", "groups.0.perRegion=1", "expect=[]", "load.0.arrivals.poisson=20/s",
         "load.0.keys.count=2",
       ] + changes)
-    return try Experiment(plan: XCTUnwrap(result.plan, "\(result.diagnostics)")).run(seed: 1)
+    return try XCTUnwrap(result.plan, "\(result.diagnostics)").simulated(seed: 1).runs[0]
   }
 
   private func behind(_ result: SeedResult) -> Int64 {
@@ -41,6 +42,7 @@ final class SessionTests: XCTestCase {
 
   /// The copy comes within the way from the hub; to ask the hub takes the way there and back.
   func testReadsWaitOrAskTheOwner() throws {
+    try LongRun.require()
     let waiting = try run(["load.0.session=wait"])
     let asking = try run(["load.0.session=askOwner"])
     for result in [waiting, asking] {
@@ -54,6 +56,7 @@ final class SessionTests: XCTestCase {
 
   /// The copy does not come while the way is cut, so that those who wait get no answer in time.
   func testACutIsFeltByThoseWhoWait() throws {
+    try LongRun.require()
     let cut = """
       faults=[{ "at": "8s", "for": "4s", "kind": "regionLoss", "region": "aws:us-east-1" }]
       """

@@ -5,6 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -40,6 +41,7 @@ final class WatchWorldTests: XCTestCase {
   }
 
   func testAnEventComesOneWayAfterTheCommit() throws {
+    try LongRun.require()
     for (region, oneWay) in [(0, Int64(0)), (1, 20_000_000), (2, 45_000_000)] {
       let result = try Experiment(plan: builder(watchers: region).plan).run(seed: 2)
       XCTAssertEqual(result.violations, [])
@@ -53,6 +55,7 @@ final class WatchWorldTests: XCTestCase {
   }
 
   func testAWatchGoesOnAtAnotherMemberWithoutAGap() throws {
+    try LongRun.require()
     var builder = builder(watchers: 1, gap: .milliseconds(30))
     builder.faults = [
       ScenarioFault(
@@ -94,6 +97,7 @@ final class WatchWorldTests: XCTestCase {
   }
 
   func testAWatcherBehindACompactionListsAndGoesOn() throws {
+    try LongRun.require()
     var builder = builder(watchers: 1, count: 1)
     builder.duration = .seconds(90)
     builder.groups[0].compactEvery = .seconds(5)
@@ -124,6 +128,7 @@ final class WatchWorldTests: XCTestCase {
   }
 
   func testASlowWatcherIsToldEverythingInOrder() throws {
+    try LongRun.require()
     var builder = builder(watchers: 1, gap: .milliseconds(20))
     builder.loads[0].valueSize = 20_000
     builder.loads[1].shape.processing = .milliseconds(60)

@@ -57,6 +57,7 @@ final class GitOpsPresetTests: XCTestCase {
 
   /// `Outcome.ofScenario` fails if the status write at the end counts as one without a cause.
   func testALongRolloutUnderArgoCDViolatesNoInvariant() throws {
+    try LongRun.require()
     let outcome = try run(
       #""preset": "argocd", "controllers": { "calls": "10/s" }"#, objects: 1, clusters: 100,
       seconds: 100)
@@ -99,6 +100,7 @@ final class GitOpsPresetTests: XCTestCase {
   }
 
   func testAnArgoCDHubRecoversFromALongLossOfItsQuorum() throws {
+    try LongRun.require()
     let outcome = try Outcome.ofScenario(
       """
       "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "760s",
@@ -114,6 +116,7 @@ final class GitOpsPresetTests: XCTestCase {
   }
 
   func testFleetLimitsEachAgentButNotTheHub() throws {
+    try LongRun.require()
     for clusters in [1, 10] {
       let outcome = try run(#""preset": "fleet""#, objects: 60, clusters: clusters, seconds: 20)
       XCTAssertEqual(longestLag(outcome), (60 - 10) / 5 - 1, accuracy: 0.5)

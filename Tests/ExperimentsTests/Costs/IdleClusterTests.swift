@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// Skipping the heartbeats of idle clusters saves events and changes no distribution.
@@ -21,6 +22,7 @@ final class IdleClusterTests: XCTestCase {
   }
 
   func testLatenciesHaveTheSameDistribution() throws {
+    try LongRun.require()
     let (skipping, full) = try (run(skips: true, minutes: 8), run(skips: false, minutes: 8))
     XCTAssertLessThan(skipping.runs[0].events * 2, full.runs[0].events)
     for metric in [Metric.writeLatency, .readLatency] {
@@ -35,6 +37,7 @@ final class IdleClusterTests: XCTestCase {
   }
 
   func testNothingIsSkippedWhereAHeartbeatCouldMatter() throws {
+    try LongRun.require()
     let stretched = #"{ "us-east-1": 2, "us-east-2": 1 }"#
     let fault = #""faults": [{ "at": "50s", "for": "5s", "kind": "pause", "target": "leader" }],"#
     let digests = try [true, false].map {

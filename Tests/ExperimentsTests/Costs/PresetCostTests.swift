@@ -41,11 +41,13 @@ final class PresetCostTests: XCTestCase {
   }
 
   func testRaisingTheExportLimitLeavesThatOfTheImporter() throws {
+    try LongRun.require()
     let raised = #""preset": "lighthouse", "controllers": { "exports": "unlimited" }"#
     XCTAssertEqual(try ceiling(raised), 5.0 / 2, accuracy: 0.1)
   }
 
   func testTheStatusOfAWorkloadSpendsTheLimitOfAKarmadaHub() throws {
+    try LongRun.require()
     func lag(_ resource: String) throws -> Double {
       try run(
         #""preset": "karmada-push""#,
@@ -69,6 +71,7 @@ final class PresetCostTests: XCTestCase {
 
   /// `Outcome.ofScenario` fails for a violation.
   func testEveryKindOfWriteIsReplicatedWithoutAViolation() throws {
+    try LongRun.require()
     let loads = [
       #""mix": { "put": 1, "update": 1 }"#, #""mix": { "put": 1, "txn": 1 }, "txn": { "puts": 3 }"#,
       #""mix": { "put": 3, "deleteRange": 1 }, "range": { "keys": 3 }"#,
@@ -83,6 +86,7 @@ final class PresetCostTests: XCTestCase {
   }
 
   func testAPeriodicPassDelaysChangesByItsCalls() throws {
+    try LongRun.require()
     let load =
       #""arrivals": { "fixed": "1/s" }, "resource": "Service", "#
       + #""keys": { "count": 110, "exist": true }"#

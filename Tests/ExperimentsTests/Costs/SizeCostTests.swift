@@ -84,6 +84,7 @@ final class SizeCostTests: XCTestCase {
   }
 
   func testReadsStallAfterAnElectionOnlyBefore3_4_20() throws {
+    try LongRun.require()
     func longestRead(_ version: String) throws -> Double {
       try run(
         """

@@ -4,12 +4,14 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// A run is a pure function of plan and seed (simulation testing: T1 and T6). `GoldenDigestTests`
 /// has runs beside each other, on all cores, that give the digests of runs alone (T5).
 final class RepetitionTests: XCTestCase {
   func testTheSameSeedGivesTheSameEverythingWhoeverWatches() throws {
+    try LongRun.require()
     var results: [Family: SeedResult] = [:]
     for family in Family.allCases {
       let plain = family.plan

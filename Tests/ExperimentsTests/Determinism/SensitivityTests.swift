@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 /// The digest notices the smallest change of what a run does.
@@ -27,6 +28,7 @@ final class SensitivityTests: XCTestCase {
   }
 
   func testOneByteOrOneNanosecondChangesTheDigest() throws {
+    try LongRun.require()
     let nanosecond = nanosecond
     var plan = Family.stretched.plan
     // Until after the first compaction.
@@ -80,6 +82,7 @@ final class SensitivityTests: XCTestCase {
   }
 
   func testAFaultThatMovesByANanosecondChangesTheDigest() throws {
+    try LongRun.require()
     let plan = Family.struck.plan
     let nanosecond = nanosecond
     let changes: [Change] = plan.faults.indices.flatMap { i -> [Change] in

@@ -22,6 +22,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testMachinesWithAllRolesRunAndReplacePods() throws {
+    try LongRun.require()
     let outcome = try simulate(
       yaml: scenario(
         60, "distribution: rke2, controlPlane: a, nodes: 0, podsPerNode: 4",
@@ -31,6 +32,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testAKubeletThatIsTiedToItsAPIServerFailsWithIt() throws {
+    try LongRun.require()
     let yaml = scenario(
       35, "controlPlane: a, nodes: 0, podsOnControlPlane: true, podsPerNode: 1",
       "faults: [{ at: 5s, kind: crash, process: apiServer, target: a-c }]")
@@ -51,6 +53,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testAnEtcdMemberInAThirdSiteKeepsTheQuorum() throws {
+    try LongRun.require()
     let outcome = try simulate(
       yaml: scenario(
         70,
@@ -62,6 +65,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testForcingANewClusterBringsTheAPIAndThePodsBack() throws {
+    try LongRun.require()
     // In the second layout, the surviving member has no API server beside it.
     let layouts = [("{ a: 2, b: 1 }", "b-a"), ("{ a: 3, b: 1 }, etcdOnly: { c: 1 }", "c-a")]
     for (machines, survivor) in layouts {
@@ -79,6 +83,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testARestoreLosesWhatCameAfterTheBackup() throws {
+    try LongRun.require()
     let outcome = try simulate(
       yaml: scenario(
         70, "controlPlane: { a: 1 }, nodes: { b: 2 }, podsPerNode: 2",
@@ -123,6 +128,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testPodsConvergeAfterARecoveryAtAnyMomentOfARollout() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 6)) { draws in
       let recovery = draws.pick([
         "forceNewCluster, target: b-a", "restoreSnapshot, savedEvery: \(draws.int(in: 2...7))s",
@@ -143,6 +149,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testPodsOfARestartedNodeWaitForAnAPIServer() throws {
+    try LongRun.require()
     let yaml = scenario(
       60, "controlPlane: { b: 1 }, nodes: { a: 1 }, podsPerNode: 2",
       """
@@ -156,6 +163,7 @@ final class ClusterShapeTests: XCTestCase {
   }
 
   func testAnEvictedPodRunsUntilItsKubeletIsBack() throws {
+    try LongRun.require()
     let yaml = scenario(
       100, "controlPlane: { b: 1 }, nodes: { a: 1, b: 1 }, podsPerNode: 2",
       "faults: [{ at: 2s, for: 50s, kind: nodePartition, region: a }]")

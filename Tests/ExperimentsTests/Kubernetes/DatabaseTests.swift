@@ -43,6 +43,7 @@ final class DatabaseTests: XCTestCase {
   private let lostRegion: String = "{ at: 5s, kind: regionLoss, region: a }"
 
   func testNobodyPromotesAReplicaInAnotherClusterUnlessTheScenarioSaysSo() throws {
+    try LongRun.require()
     for kind in ["primary", "lock"] {
       let yaml = scenario("replicas: 2, replication: \(kind)", for: 20, faults: lostRegion)
       let stuck = try simulate(yaml: yaml)
@@ -56,6 +57,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testPreferredDurabilityWaitsOnlyUntilTheStandbyIsNotReady() throws {
+    try LongRun.require()
     let yaml = """
       duration: 100s
       regions: [{ name: a, zones: 2 }]
@@ -70,6 +72,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testTheReportedLossIsThatOfTheCallsWhichTheOldPrimaryAnswered() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 3, long: 20)) { draws in
       let (rtt, lag) = (draws.int(in: 2...200), draws.pick([0, 300, 2_000]))
       let kind = draws.pick(["replicas: 2, replication: primary", "replication: managed"])
@@ -104,6 +107,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testAConfirmedWriteSurvivesRandomFaults() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 12)) { draws in
       let kind = draws.pick([
         "replicas: 3, replication: quorum, failoverTime: 2s",
@@ -124,6 +128,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testAManagedDatabaseSurvivesAZoneAndItsClustersWithoutALoss() throws {
+    try LongRun.require()
     let database = "replication: managed, failoverTime: 6s, promoteAfter: 2s"
     let zone = try simulate(
       yaml: scenario(database, for: 15, faults: "{ at: 5s, kind: zoneLoss, region: a, zone: 0 }"))
@@ -163,6 +168,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testALinkThatPassesNothingLeadsToAPromotionHoweverItIsWritten() throws {
+    try LongRun.require()
     let faults = [
       "partition, from: a, to: b", "partition, from: b, to: a",
       "linkLoss, between: [a, b], loss: 100%",
@@ -177,6 +183,7 @@ final class DatabaseTests: XCTestCase {
   }
 
   func testAPrimaryThatAStepRemovesIsReplaced() throws {
+    try LongRun.require()
     let yaml = scenario("replicas: 2, replication: primary, promoteAfter: 3s", for: 42, faults: "")
     let outcome = try simulate(
       yaml: yaml + "\nsteps: [{ at: 2s, do: scaleDeployment, group: a, replicas: 0 }]")

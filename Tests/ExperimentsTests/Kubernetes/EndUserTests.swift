@@ -33,6 +33,7 @@ final class EndUserTests: XCTestCase {
   private func downtime(_ outcome: Outcome) -> Double { outcome.seconds(.callDowntime, .value) }
 
   func testTheShareOfFailedCallsIsThatOfTheDeadPodsThatAreListed() throws {
+    try LongRun.require()
     let expect = "expect: [{ metric: client.call.okRatio, during: [11s, 20s], above: 0% }]"
     let yaml = scenario(for: 45, "{ name: a, replicas: 12 }", rate: 200, faults: zoneLoss, expect)
     for (retries, share) in [(0, 1.0 / 3), (2, 1.0 / 27)] {
@@ -51,6 +52,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testNeitherARolloutNorALossOfTheQuorumFailsACall() throws {
+    try LongRun.require()
     for routing in ["any", "zone", "local"] {
       let outcome = try simulate(
         yaml: scenario(
@@ -64,6 +66,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testLocalRoutingFailsOnlyUntilTheLoadBalancerHasNoticed() throws {
+    try LongRun.require()
     for routing in ["zone", "local"] {
       let check = "nodeCheck: { interval: 2s, timeout: 1s, threshold: 3 }"
       let outcome = try simulate(
@@ -76,6 +79,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testDemandAboveTheRateOfThePodsFails() throws {
+    try LongRun.require()
     for (podRate, share) in [(10, 0.0), (4, 0.52)] {
       let outcome = try simulate(
         yaml: scenario(
@@ -86,6 +90,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testTheAdviceIgnoresARecoveryAndFollowsAScaling() throws {
+    try LongRun.require()
     let service = "{ name: a, replicas: 12, podRate: 10/s }"
     let loss = "{ at: 8s, for: 10s, kind: regionLoss, region: site }"
     let returned = try simulate(yaml: scenario(for: 40, service, faults: loss))
@@ -97,6 +102,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testWhatKeepsLostPodsFromBeingReplaced() throws {
+    try LongRun.require()
     let deleting = "nodes: 6, deleteLostNodesAfter: 0s"
     let cases: [(service: String, cluster: String, seconds: Int, missing: Int64)] = [
       ("", "nodes: 6", 50, 0), (", spread: hard", "nodes: 6", 50, 2),
@@ -115,6 +121,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testAStatefulPodMovesWithinItsZoneOnceItsNodeIsDeleted() throws {
+    try LongRun.require()
     let yaml = scenario(
       for: 115, "{ name: a, replicas: 6, volumes: true }", rate: 1,
       faults: "{ at: 10s, kind: nodeLoss, count: 1 }")
@@ -125,6 +132,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testTheAutoscalerWaitsForALostZoneUnlessThatCountsAsUnhealthy() throws {
+    try LongRun.require()
     for (nodes, missing) in [(6, 1), (12, 0)] {
       let autoscaler = "autoscaler: { scanEvery: 2s, nodeStart: 3s }"
       let outcome = try simulate(
@@ -149,6 +157,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testAServiceIsDownWhileItsDatabaseHasNoLeader() throws {
+    try LongRun.require()
     func run(_ database: String, _ faults: String, _ rest: String = "") throws -> Outcome {
       let check = "routing: zone, nodeCheck: { interval: 1s, timeout: 100ms, threshold: 1 }"
       let services = "{ name: a, replicas: 6, dependsOn: db, \(check) }, { name: db, \(database) }"
@@ -171,6 +180,7 @@ final class EndUserTests: XCTestCase {
   }
 
   func testEveryCallEndsAndOnlyRunningPodsAnswerUnderRandomFaults() throws {
+    try LongRun.require()
     for seed in UInt64(1)...LongRun.choose(quick: 2, long: 8) {
       var draws = Draws(seed: seed, .plan, 0)
       var losses: [(zone: Int, from: Int64, to: Int64)] = []

@@ -41,6 +41,7 @@ final class KubernetesRunTests: XCTestCase {
 
   /// The run itself checks that a pod is bound once, and not evicted before its toleration ends.
   func testPodsConvergeAndInvariantsHoldUnderRandomFaults() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 6)) { draws in
       let keys = """
         "nodeGrace": "15s", "toleration": "\(draws.pick([0, 10]))s", "serviceAccounts": false,
@@ -62,6 +63,7 @@ final class KubernetesRunTests: XCTestCase {
   }
 
   func testTheStagesOfAReplacementAddUpAndFollowTheirSettings() throws {
+    try LongRun.require()
     let outcome = try run(
       #""nodeGrace": "20s", "toleration": "15s", "rollout": false, "probes": false, "#
         + #""managers": "us-east-1""#,
@@ -109,6 +111,7 @@ final class KubernetesRunTests: XCTestCase {
   }
 
   func testAnAPIServerUsesTheMemberThatReplacesItsOwn() throws {
+    try LongRun.require()
     let steps = """
       "duration": "60s", "steps": [{ "at": "10s", "do": "replaceMember", "target": "eu-west-1a" }]
       """
@@ -118,6 +121,7 @@ final class KubernetesRunTests: XCTestCase {
   }
 
   func testStepsFollowEachOtherAndAMissingDeploymentFailsItsStep() throws {
+    try LongRun.require()
     let steps = """
       "duration": "40s", "steps": [
         { "id": "a", "at": "1s", "do": "createDeployment", "name": "web", "replicas": 3 },

@@ -24,6 +24,7 @@ final class PodCapacityTests: XCTestCase {
   }
 
   func testPodsRejectWhatExceedsTheirCapacityAtAnyRate() throws {
+    try LongRun.require()
     for perMinute in [20, 400] {
       for (demand, share) in [(0.95, 0.0), (1.5, 1.0 / 3)] {
         let outcome = try run(
@@ -35,6 +36,7 @@ final class PodCapacityTests: XCTestCase {
   }
 
   func testRetriesDoNotAddCapacity() throws {
+    try LongRun.require()
     let outcome = try run(
       for: 25, "{ name: shop, replicas: 3, podRate: 5/s }",
       load: "retries: 2, arrivals: { poisson: 30/s }")
@@ -42,6 +44,7 @@ final class PodCapacityTests: XCTestCase {
   }
 
   func testADependencyGetsOnlyTheCallsThatItsCallerHasTaken() throws {
+    try LongRun.require()
     for (rate, share) in [(16, 0.5), (10, 2.0 / 3)] {
       let outcome = try run(
         for: 25,
@@ -75,6 +78,7 @@ final class PodCapacityTests: XCTestCase {
   }
 
   func testKeptConnectionsStayWithTheirPodsWhenNewPodsStart() throws {
+    try LongRun.require()
     for (connection, share) in [("http2", 0.4), ("new", 0)] {
       let outcome = try run(
         for: 40, "{ name: shop, replicas: 3, podRate: 4/s }",
@@ -101,6 +105,7 @@ final class PodCapacityTests: XCTestCase {
 
   /// Saturated pods call for 3, 5 and 8 replicas, and a new pod counts only after a whole window.
   func testTheAutoscalerTakesAStepInEverySecondPeriod() throws {
+    try LongRun.require()
     try forEverySeed(LongRun.choose(quick: 1, long: 6)) { seed in
       let outcome = try run(
         for: 130,
@@ -113,6 +118,7 @@ final class PodCapacityTests: XCTestCase {
 
   /// After a refusal of 30 s, a real scheduler asked for its Lease 23 s after the API had returned.
   func testARestartedSchedulerWaitsForItsCaches() throws {
+    try LongRun.require()
     try forEverySeed(LongRun.choose(quick: 1, long: 6)) { seed in
       let outcome = try run(
         for: 110, "{ name: shop, replicas: 1 }", load: "arrivals: { fixed: 1/m }",

@@ -87,6 +87,7 @@ final class SlowDatabaseTests: XCTestCase {
   }
 
   func testHarmlessPacketLossIsNotBlamedForALostSite() throws {
+    try LongRun.require()
     let faults = ["linkLoss, between: [a, b], loss: 0.1%", "regionLoss, region: a"]
     let outcome = try simulate(
       yaml: scenario(faults, replicas: 1),

@@ -27,6 +27,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testAKeptConnectionEndsOnlyAsItsProtocolSays() throws {
+    try LongRun.require()
     try forEverySeed(LongRun.choose(quick: 1, long: 5)) { seed in
       func run(_ kind: String) throws -> Outcome {
         let load = ", inCluster: true, connection: \(kind), connectionCount: 60"
@@ -68,6 +69,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testAPrimaryWithALockNeedsTheAPIButNoGracePeriod() throws {
+    try LongRun.require()
     try forEverySeed(LongRun.choose(quick: 1, long: 5)) { seed in
       let outage = "faults: [{ at: 10s, for: 50s, kind: crash, process: apiServer, target: a }]"
       func downtime(_ kind: String, _ faults: String) throws -> Double {
@@ -83,6 +85,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testAnAutoscalerAddsPodsAndNodesButNeedsTheAPI() throws {
+    try LongRun.require()
     let yaml = scenario(
       200, cluster: "nodes: 3, maxPods: 2, autoscaler: { nodeStart: 20s, maxNodesPerZone: 4 }",
       service: "replicas: 3, podRate: 2/s, maxReplicas: 20, targetUtilization: 60%", "")
@@ -97,6 +100,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testACrashedPodLeavesItsServiceAtOnceAndReturns() throws {
+    try LongRun.require()
     let crash = "faults: [{ at: 5s, for: 20s, kind: podCrash, service: shop }]"
     XCTAssertLessThan(
       try simulate(yaml: scenario(40, service: "replicas: 2", crash)).sum(.callsFailed), 5)
@@ -106,6 +110,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testACutOfTheKubeletsAloneEmptiesTheService() throws {
+    try LongRun.require()
     let yaml = scenario(
       90, cluster: "nodes: 3", service: "replicas: 3",
       "faults: [{ at: 5s, for: 50s, kind: nodePartition, count: 3 }]")
@@ -117,6 +122,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testOnlyAProbeThatSeesErrorsLeavesABadVersion() throws {
+    try LongRun.require()
     let yaml = """
       duration: 60s
       regions: [{ name: a, rtt: { b: 20ms } }, b]
@@ -164,6 +170,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testAnAnycastProxyEndsKeptConnectionsAtItsEdge() throws {
+    try LongRun.require()
     for (balancer, downtime) in [("anycast", 12.5), ("{ interval: 5s, ttl: 0s }", 35)] {
       let outcome = try SmallClusters.run(
         "", clusters: Array(SmallClusters.fleet.dropFirst()), for: 40,

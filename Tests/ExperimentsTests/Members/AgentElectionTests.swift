@@ -28,6 +28,7 @@ final class AgentElectionTests: XCTestCase {
   }
 
   func testAHubOverThreeRegionsSurvivesTheLossOrIsolationOfEach() throws {
+    try LongRun.require()
     let clusters = [
       "groups: [\(lightHub), \(member)]",
       "groups: [\(member)]\nkubernetes: \(Small.cluster("hub", in: "all", nodes: 0))",

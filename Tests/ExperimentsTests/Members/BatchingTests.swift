@@ -49,6 +49,7 @@ final class BatchingTests: XCTestCase {
   }
 
   func testBatchesGrowWithTheClientsOnAFastDisk() throws {
+    try LongRun.require()
     let sizes = try [1, 16, 64].map { clients in
       let outcome = try simulate(yaml: Self.scenario, ["clients=\(clients)"])
       return Double(3 * outcome.sum(of: .operationsSucceeded))
@@ -60,6 +61,7 @@ final class BatchingTests: XCTestCase {
   }
 
   func testTheWaitForTheProcessorIsNotAttributedToADisk() throws {
+    try LongRun.require()
     let outcome = try simulate(yaml: Self.scenario, ["load.members=roundRobin"])
     let split = try XCTUnwrap(outcome.runs[0].attributions.first)
     let disks: [LatencyPart] = [.memberDisk, .leaderQueueAndDisk, .followerDisk]

@@ -35,6 +35,7 @@ final class GitOpsPodTests: XCTestCase {
   }
 
   func testArgoCDHasNoStandbyInAHubWithoutWorkers() throws {
+    try LongRun.require()
     for (keys, blocked) in LongRun.cases([("", 82.0), (", outOfServiceAfter: 5s", 35)]) {
       let hub = Small.cluster("hub", in: "all", nodes: 0, ", managers: a, nodeGrace: 20s\(keys)")
       let outcome = try Small.run(
@@ -54,6 +55,7 @@ final class GitOpsPodTests: XCTestCase {
   }
 
   func testAPipelineNeverPromotesAVersionThatIsNotHealthy() throws {
+    try LongRun.require()
     try forEverySeed(LongRun.choose(quick: 1, long: 8)) { seed in
       for tool in ownControllers {
         let outcome = try Small.run(
@@ -70,6 +72,7 @@ final class GitOpsPodTests: XCTestCase {
   }
 
   func testALostClusterBlocksThePromotionUnlessItIsSkipped() throws {
+    try LongRun.require()
     for tool in ownControllers {
       func run(_ keys: String) throws -> Outcome {
         try Small.run(
@@ -86,6 +89,7 @@ final class GitOpsPodTests: XCTestCase {
   }
 
   func testFluxWaitsForHealthChecksOnlyIfItIsToldTo() throws {
+    try LongRun.require()
     let services = ["good", "bad1", "bad2"].map { "{ name: \($0), replicas: 2 }" }
     let steps = """
       { at: 2s, do: updateDeployment, name: bad1, defect: unready },

@@ -20,6 +20,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testArgoCDMakesThreeRoundTripsToAClusterAndFluxNone() throws {
+    try LongRun.require()
     for (tool, roundTrip) in [("argocd", 0.08), ("flux", 0)] {
       let outcome = try Small.run(
         "gitops: { tool: \(tool), webhook: true }", for: 12, steps: update)
@@ -33,6 +34,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testALostManagementClusterStopsArgoCDButNotFlux() throws {
+    try LongRun.require()
     let (loss, commit) = (
       "{ at: 2s, kind: regionLoss, region: a }", "{ at: 5s, do: updateDeployment }"
     )
@@ -49,6 +51,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testAnUnreachableClusterHoldsAWorkerAndKeepsItsReplicas() throws {
+    try LongRun.require()
     func run(workers: Int) throws -> Outcome {
       try Small.run(
         "gitops: { tool: argocd, webhook: true, workers: \(workers) }", for: 60, steps: update,
@@ -62,6 +65,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testAProgressiveSyncStopsOnlyAtAClusterThatHasNoticedTheCommit() throws {
+    try LongRun.require()
     for seed in UInt64(1)...LongRun.choose(quick: 1, long: 8) {
       let outcome = try Small.run(
         "gitops: { tool: argocd, interval: 1s, wave: 1 }", for: 70,
@@ -91,6 +95,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testAManualEditLastsUntilTheToolAppliesAgain() throws {
+    try LongRun.require()
     let edit = "{ at: 3s, do: scaleDeployment, replicas: 1, group: one }"
     func drift(_ keys: String) throws -> Double {
       try Small.run("gitops: { tool: \(keys) }", for: 20, steps: edit).seconds(.drift)

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// The calls that hubs and their agents make, and what follows from them.
@@ -26,6 +27,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testRoundTripsUntilAMemberHasANewObjectAndAChange() throws {
+    try LongRun.require()
     let expected: KeyValuePairs<String, [Double]> = [
       "karmada-push": [0.5, 0.5], "karmada-pull": [1.5, 0.5], "karmada-1.11": [1.5, 0.5],
       "ocm": [1.5, 0.5], "clusternet": [0.5, 0.5], "fleet": [1.5, 1.5], "argocd": [2.5, 2.5],
@@ -57,6 +59,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testEventsGetOnlyASmallShareOfASaturatedLimit() throws {
+    try LongRun.require()
     let outcome = try run("karmada-push", count: 200, gap: 2, seconds: 35)
     let (calls, events) = (
       outcome.sum(.apiCalls, [.kind: "local"]), outcome.sum(.apiCalls, [.kind: "event"])
@@ -76,6 +79,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testOpenClusterManagementCreatesOneObjectPerRoundTrip() throws {
+    try LongRun.require()
     for roundTrip in [80, 240] {
       let outcome = try run("ocm", roundTrip: roundTrip, count: 50, gap: 2)
       XCTAssertEqual(outcome.seconds(.syncLag) * 1_000 / Double(roundTrip), 50, accuracy: 2)
@@ -90,6 +94,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testAnAgentsLimitCanDifferFromTheHubs() throws {
+    try LongRun.require()
     func lag(_ limits: String) throws -> Double {
       try run("ocm, controllers: { \(limits) }", count: 40, gap: 2, exist: true, seconds: 30)
         .seconds(.syncLag)
@@ -100,6 +105,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testAKarmadaAgentExitsWithoutItsHubAndReturnsLaterTheLongerTheCutWas() throws {
+    try LongRun.require()
     func cut(_ seconds: Int, _ keys: String = "") throws -> Outcome {
       try run(
         "karmada-pull" + keys, exist: true, seconds: seconds + 120,
@@ -120,6 +126,7 @@ final class HubCallTests: XCTestCase {
   }
 
   func testAShortCutOfAHubThatPushesMarksNoMember() throws {
+    try LongRun.require()
     for seed in UInt64(1)...6 {
       for (seconds, marks) in [(60, 0), (100, 1)] {
         let outcome = try run(

@@ -15,6 +15,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testARolloutTakesALocalOnePlusTheWayThereAndBack() throws {
+    try LongRun.require()
     let member = Small.cluster("one", in: "b")
     let local = try Small.run("", clusters: [member], for: 15, steps: update)
     for mode in ["pull", "push"] {
@@ -31,6 +32,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testEveryPresetRunsAServiceWithoutRelisting() throws {
+    try LongRun.require()
     let hubs = [
       "karmada-push", "karmada-pull", "karmada-1.11", "ocm", "clusternet", "kubefed",
       "federation-v1", "fedsim", "argocd", "fleet",
@@ -49,6 +51,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testReplicationTakesLongerThanInLightClustersOnlyByTheLocalAPI() throws {
+    try LongRun.require()
     let rest = "load: [{ from: a, operation: put, arrivals: { poisson: 2/s } }]"
     let full = try Small.run(karmada(), for: 15, rest)
     let light = try simulate(
@@ -65,6 +68,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testAStuckWaveStopsTheLaterOnesUntilAGoodVersionFollows() throws {
+    try LongRun.require()
     let bad = "{ at: 3s, do: updateDeployment, defect: unready }"
     let waves = karmada(", placement: { wave: 1 }")
     let stuck = try Small.run(waves, for: 25, steps: bad, users)
@@ -81,6 +85,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testAVersionThatPassesItsProbePassesEveryWave() throws {
+    try LongRun.require()
     let outcome = try Small.run(
       karmada(", placement: { wave: 1 }"), for: 25,
       steps: "{ at: 3s, do: updateDeployment, defect: errors }", users)
@@ -105,6 +110,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testFailoverStartsRealPodsAndTheBalancerFindsThem() throws {
+    try LongRun.require()
     let outcome = try Small.run(
       karmada(", evictAfter: 5s, placement: { clusters: 1, prefer: [one] }"), for: 75,
       faults: "{ at: 5s, kind: regionLoss, region: b }",
@@ -168,6 +174,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testPodsThatFencingStopsAreMissing() throws {
+    try LongRun.require()
     let outcome = try Small.run(
       karmada(", evictAfter: 60s, fenceAfter: 15s"), for: 40,
       faults: "{ at: 2s, kind: regionLoss, region: a }", users)
@@ -178,6 +185,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testThePresetDecidesWhenAManualEditIsReverted() throws {
+    try LongRun.require()
     let edit = "{ at: 3s, do: scaleDeployment, replicas: 1, group: one }"
     for (preset, seconds) in [("karmada-pull", 0.0), ("karmada-push", 0), ("kubefed", 10)] {
       let outcome = try Small.run("federation: { preset: \(preset) }", for: 20, steps: edit, users)
@@ -188,6 +196,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testPodsCallTheEndpointsThatAnotherClusterExports() throws {
+    try LongRun.require()
     let services =
       "{ name: shop, endpoints: { one: 2 }, dependsOn: db }, "
       + "{ name: db, endpoints: { two: 2 } }"
@@ -201,6 +210,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testLightMembersRunAndReportPodsBesideFullOnes() throws {
+    try LongRun.require()
     let outcome = try Small.run(
       karmada(", placement: { wave: 1 }"), clusters: [Small.fleet[0], Small.fleet[2]], for: 25,
       steps: "{ at: 3s, do: updateDeployment, defect: errors }",

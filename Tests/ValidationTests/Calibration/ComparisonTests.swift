@@ -73,6 +73,7 @@ final class ComparisonTests: XCTestCase {
   }
 
   func testARolloutIsComparedWithTheMedianOfItsUnmarkedTrials() throws {
+    try LongRun.require()
     let trials: [(Double, String)] = [
       (100, #""alone": true,"#), (200, ""), (900, ""), (5_000, #""cpu_limited": true,"#),
     ]

@@ -48,6 +48,7 @@ final class PlausibilityTests: XCTestCase {
   /// A leader that hears nobody within its election timeout steps down before its first commit, and
   /// without that no member serves: elections go on for the 90 s in which the real one was watched.
   func testAClusterSlowerThanItsElectionTimeoutNeverSettles() throws {
+    try LongRun.require()
     let text = """
       { "members": ["x", "y", "z"], "leader": "x", "data_dir": "tmpfs",
         "rtt_ms": [[0, 1500, 1500], [1500, 0, 1500], [1500, 1500, 0]],

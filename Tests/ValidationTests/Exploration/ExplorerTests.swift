@@ -1,4 +1,5 @@
 import FedsimRaftCore
+import FedsimTestSupport
 import FedsimValidation
 import XCTest
 
@@ -24,6 +25,7 @@ final class ExplorerTests: XCTestCase {
   }
 
   func testMutantsAreFoundOnAShortestPath() throws {
+    try LongRun.require()
     let table: [(CoreMutations, crashes: Int, begins: String)] = [
       (.ignoreEarlierVote, 0, "election safety"),
       (.forgetVoteOnRestart, 1, "election safety"),

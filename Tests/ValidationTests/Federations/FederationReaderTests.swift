@@ -63,6 +63,7 @@ final class FederationReaderTests: XCTestCase {
   }
 
   func testOCMAndTheMirrorAreSimulatedWithTheRoundTripOfTheFile() throws {
+    try LongRun.require()
     let ocm = Files.file(
       of: "Open Cluster Management 2",
       """
