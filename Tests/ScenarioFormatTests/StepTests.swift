@@ -13,20 +13,21 @@ final class StepTests: XCTestCase {
     try plan("{ \"at\": \"1s\", \(keys) }").steps[0].kind
   }
 
-  func testAStepThatNeedsAMemberSaysSoOfARegion() {
-    for step in ["forceNewCluster", "promoteMember", "replaceMember", "restart"] {
-      for group in ["", ", group: etcd"] {
-        let text = """
-          duration: 30s
-          regions: [us-east-1]
-          groups: [{name: etcd, members: {us-east-1: 3}}]
-          steps: [{at: 5s, do: \(step), target: us-east-1\(group)}]
-          """
-        let read = ScenarioReader.read(bytes: Array(text.utf8), name: "test.yaml")
-        XCTAssertEqual(
-          read.diagnostics.map(\.message), ["the target of this step must be a single member"], text
-        )
-      }
+  func testAStepThatNeedsAMemberListsThoseOfItsRegionAndCluster() {
+    let steps = ["forceNewCluster", "promoteMember", "replaceMember", "removeMember", "restart"]
+    for (step, target) in steps.map({ ($0, "us-east-1") }) + [("replaceMember", "leader")] {
+      let text = """
+        duration: 30s
+        regions: [us-east-1]
+        groups: [{name: a, members: {us-east-1: 1}}, {name: b, members: {us-east-1: 1}}]
+        steps:
+        - {at: 1s, do: addLearner, region: us-east-1, group: b}
+        - {at: 5s, do: \(step), target: \(target), group: b}
+        """
+      let errors = ScenarioReader.read(bytes: Array(text.utf8), name: "test.yaml").diagnostics
+      XCTAssertEqual(
+        errors.map(\.message), ["the target of this step must be a single member"], text)
+      XCTAssertEqual(errors.first?.help, #"choose from "b/us-east-1a", "b/us-east-1b""#, text)
     }
   }
 

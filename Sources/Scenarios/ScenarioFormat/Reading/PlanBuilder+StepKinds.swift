@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
+import FedsimText
 
 extension PlanBuilder {
   /// The members that a step brings in, appended to their group; empty for most steps, nil after a
@@ -156,30 +157,34 @@ extension PlanBuilder {
 
   private mutating func stepMember(_ view: ObjectView) -> (group: Int, member: Int)? {
     guard let node = view.node("target"), let text = node.string else { return nil }
-    if let region = regionIndex[text],
-      !groups.contains(where: { $0.plan.members.contains { $0.name == text } })
-    {
-      let names = groups.flatMap { group in
-        group.plan.members.filter { $0.region == region }.map { "\(group.plan.name)/\($0.name)" }
-      }
-      findings.add(
-        .unknownMember, "the target of this step must be a single member", at: node.span,
-        label: "this is a region",
-        help: names.first.map { "write \(quoted($0)), for example" }
-          ?? "no cluster has a member there")
-      return nil
+    let isMember = groups.contains { $0.plan.members.contains { $0.name == text } }
+    guard !isMember, regionIndex[text] != nil || text == "leader" else {
+      return namedMember(text, in: view.node("group"), at: node.span, orElse: [])
     }
-    return namedMember(text, in: view.node("group"), at: node.span, orElse: [])
+    rejectTarget(of: view, region: regionIndex[text])
+    return nil
+  }
+
+  /// Reports that a step's target is `region`, or the leader if that is nil, and lists the members
+  /// among which the user must choose.
+  private mutating func rejectTarget(of view: ObjectView, region: Int?) {
+    let chosen = view.node("group")?.string
+    let names = groups.map(\.plan).filter { chosen == nil || $0.name == chosen }.flatMap { group in
+      group.members.filter { region == nil || $0.region == region }
+        .map { quoted("\(group.name)/\($0.name)") }
+    }
+    findings.add(
+      .unknownMember, "the target of this step must be a single member", at: view.caret("target"),
+      label: region == nil ? "this step needs the member's name" : "this is a region",
+      help: names.isEmpty ? "there is no such member" : "choose from \(names.abbreviated(to: 9))")
   }
 
   private mutating func stepTarget(
     _ view: ObjectView, regions allowsRegions: Bool = false
   ) -> ScenarioFault.MemberTarget? {
     guard let found = target(view) else { return nil }
-    if case .region = found, !allowsRegions {
-      findings.add(
-        .unknownMember, "the target of this step must be a single member", at: view.caret("target"),
-        label: "this is a region")
+    if case .region(let region, _) = found, !allowsRegions {
+      rejectTarget(of: view, region: region)
       return nil
     }
     return found
