@@ -75,6 +75,7 @@ final class AwkwardNameTests: XCTestCase {
   }
 
   func testRunCompareAndSweep() throws {
+    try LongRun.require()
     try forEverySeed(count: 4) { draws in
       try withFolder { folder in
         let (regions, group) = (regions(&draws), AwkwardText.name(&draws))

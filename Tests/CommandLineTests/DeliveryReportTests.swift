@@ -59,6 +59,7 @@ final class DeliveryReportTests: XCTestCase {
   }
 
   func testChangingTheSettingThatACauseNamesShortensTheRollout() throws {
+    try LongRun.require()
     let hub = "federation: { preset: karmada-pull, hub: hub, "
     let cases: [(design: String, key: String, value: String)] = [
       ("gitops: { tool: flux, interval: 25s }", "gitops.webhook", "true"),

@@ -44,6 +44,7 @@ final class FirstScreenTests: XCTestCase {
   }
 
   func testItAgreesWithTheRequestsThemselves() throws {
+    try LongRun.require()
     var draws = Draws(seed: 17, .operations, 0)
     for number in 0..<LongRun.choose(quick: 1, long: 4) {
       let topology = Self.topologies[draws.int(in: 0...2)]

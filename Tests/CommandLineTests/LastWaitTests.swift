@@ -25,6 +25,7 @@ final class LastWaitTests: XCTestCase {
   }
 
   func testAZoneLossEndsWithTheGracePeriod() throws {
+    try LongRun.require()
     XCTAssertEqual(try blamed("callDowntime", []).setting, "kubernetes.nodeGrace")
   }
 

@@ -114,6 +114,7 @@ final class SystemTracePropertyTests: XCTestCase {
   }
 
   func testTracingTheSystemDoesNotChangeTheRun() throws {
+    try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, long: 4)) { draws in
       let plan = try plan(federation(&draws))
       let run = try TracedRun(plan: plan, seed: 1, tracesSystem: true)

@@ -8,9 +8,10 @@ import XCTest
 /// A script that was written passes and does what the group did; where it would not, it is refused.
 final class ScriptWriterTests: XCTestCase {
   func testScriptsOfRandomGroupsPass() throws {
+    try LongRun.require()
     var tally: [String: Int] = [:]
     var entries: UInt64 = 0
-    try forEverySeed(count: LongRun.choose(quick: 2, long: 20)) { draws in
+    try forEverySeed(count: 20) { draws in
       var group = try ExportedGroup(&draws)
       do throws(ExportProblem) {
         for _ in 0..<1200 {

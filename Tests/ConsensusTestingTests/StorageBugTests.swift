@@ -79,6 +79,7 @@ final class StorageBugTests: XCTestCase {
   }
 
   func testAReportDrawsEachCrashAndCountsTheHeartbeats() throws {
+    try LongRun.require()
     for campaign in 0..<LongRun.choose(quick: 1, long: 10) {
       do {
         try run(.skipsDirectorySync, campaign: campaign) {

@@ -9,6 +9,7 @@ import XCTest
 /// `Metric.Entry.hasWindows` is what runs really record for a stretch of their time.
 final class MetricWindowTests: XCTestCase {
   func testEveryMetricOfARunHasWindowsOrSaysThatItHasNone() throws {
+    try LongRun.require()
     var seen: Set<Metric> = []
     for name in [
       "watch-across-regions", "leases-through-failover", "guarded-updates", "service-failover",

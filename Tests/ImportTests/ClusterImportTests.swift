@@ -8,6 +8,7 @@ final class ClusterImportTests: XCTestCase {
   private typealias Files = ClusterFiles
 
   func testEverySubsetGivesAValidScenarioWithoutNamesOrAddresses() throws {
+    try LongRun.require()
     for subset in 1..<(1 << Files.all.count) {
       let files = Files.all.indices.filter { subset >> $0 & 1 == 1 }.map {
         Array(Files.all[$0].utf8)

@@ -1,4 +1,5 @@
 import FedsimLinearizability
+import FedsimTestSupport
 import XCTest
 
 /// The explanation of a violation is true for histories of any length.
@@ -26,6 +27,7 @@ final class ExplanationTests: XCTestCase {
   }
 
   func testALongOrderReachesTheResponseAndShowsBothWrites() throws {
+    try LongRun.require()
     let history = rounds(300, lastRead: 2_950)
     let found = try violation(history)
     XCTAssertEqual(found.unplaceable, [history.count - 1])

@@ -34,6 +34,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testAWinnerIsMarkedOnlyWhereTheDesignsAreComparable() throws {
+    try LongRun.require()
     var outcomes = try Samples.outcomes.get()
     XCTAssertEqual(ScorecardTable(outcomes).best(in: .writeMedian), [1])
     XCTAssertEqual(ScorecardTable(outcomes).best(in: .lagMedian), [], "only one has replication")

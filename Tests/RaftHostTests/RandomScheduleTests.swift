@@ -12,7 +12,7 @@ final class RandomScheduleTests: XCTestCase {
     var elections = 0
     var crashes = 0
     var installs = 0
-    try forEverySeed(count: LongRun.choose(quick: 2, long: 15)) { draws in
+    try forEverySeed(count: 15) { draws in
       var schedule = try RandomSchedule(&draws)
       for _ in 0..<1_000 { try schedule.step(&draws) }
       try schedule.makePeace()

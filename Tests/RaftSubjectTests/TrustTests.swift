@@ -3,6 +3,7 @@ import FedsimHostileWorld
 import FedsimRaftSubject
 import FedsimSimKernel
 import FedsimSwarm
+import FedsimTestSupport
 import XCTest
 
 /// Raft believes what its members say. It needs the checksums below it.
@@ -24,6 +25,7 @@ final class TrustTests: XCTestCase {
   }
 
   func testDamageThatNoChecksumNoticesBreaksIt() throws {
+    try LongRun.require()
     for number in 0..<2 { XCTAssertFalse(try fails(number, unnoticed: 0)) }
     var failed = 0
     for number in 0..<4 where failed < 2 {

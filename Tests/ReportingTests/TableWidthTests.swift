@@ -1,10 +1,12 @@
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
 
 final class TableWidthTests: XCTestCase {
   /// A column of footnote marks never continues in a table without the figures that it annotates.
-  func testAColumnWithoutATitleStaysWithTheOneBeforeIt() {
+  func testAColumnWithoutATitleStaysWithTheOneBeforeIt() throws {
+    try LongRun.require()
     for designs in 2...8 {
       var table = ReportTable("Normal operation", labels: ["write, median", "disturbed rollout"])
       for index in 0..<designs {

@@ -36,6 +36,7 @@ final class YAMLScenarioTests: XCTestCase {
   }
 
   func testTemplatesKeepTheirMeaningAndCommentsAsYAML() throws {
+    try LongRun.require()
     for template in Templates.all {
       let yaml = ScenarioSyntax.yaml.text(ofJSON: template.text)
       XCTAssertEqual(try digest(yaml, "-"), try digest(template.text, "-"), template.name)

@@ -79,6 +79,7 @@ final class SlowDatabaseTests: XCTestCase {
   }
 
   func testUsersWhosePacketsAreLostBlameTheLink() throws {
+    try LongRun.require()
     let text = scenario(["linkLoss, between: [a, b], loss: 99%"], replicas: 1)
     let outcome = try simulate(
       yaml: text, ["duration=50s", "load.0.inCluster=false", "load.0.from=b"])

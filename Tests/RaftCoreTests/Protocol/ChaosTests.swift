@@ -8,7 +8,7 @@ final class ChaosTests: XCTestCase {
   func testSafetyAndProgress() {
     var counts: [String: Int] = [:]
     var (terms, applied, healed) = (0, 0, 0)
-    forEverySeed(count: LongRun.choose(quick: 3, long: 16)) { draws in
+    forEverySeed(count: 16) { draws in
       var group = ChaosGroup(&draws)
       for _ in 0..<3000 {
         group.step()
