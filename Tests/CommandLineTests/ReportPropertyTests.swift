@@ -10,10 +10,7 @@ import XCTest
 /// tries 500 random scenarios, in parts that can run in parallel.
 final class ReportPropertyTests: XCTestCase {
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
-  func testRandomScenariosPart2() throws {
-    try LongRun.require()
-    try checkScenarios(part: 1)
-  }
+  func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
   func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
 
   func testRandomApplicationsPart1() throws { try checkApplications(part: 3) }
@@ -30,7 +27,7 @@ final class ReportPropertyTests: XCTestCase {
   }
 
   private func checkScenarios(part: UInt64) throws {
-    if part != 1 { try LongRun.require() }
+    try LongRun.require()
     for seed in Seeds.range(LongRun.choose(quick: 1, sample: 10, long: 100)) {
       var draws = Draws(seed: seed, .operations, part)
       let design = RandomDesign(&draws)
