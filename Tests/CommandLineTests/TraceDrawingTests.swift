@@ -190,7 +190,8 @@ final class TraceDrawingTests: XCTestCase {
   func testEveryGalleryScenarioHasATraceOrLacksTheSubject() throws {
     let programs = try Programs.release()
     let files = Repository.files(below: "scenarios", withExtension: "json").sorted()
-    for index in stride(from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 6, long: 1))
+    for index in stride(
+      from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 18, long: 1))
     {
       for subject in ["write", "read", "election"] {
         let command = "fedsim trace \(files[index]) --follow \(subject) 2>/dev/null"

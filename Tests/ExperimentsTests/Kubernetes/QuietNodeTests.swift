@@ -36,7 +36,7 @@ final class QuietNodeTests: XCTestCase {
   /// If the node controller missed a quiet node's last renewal, it would mark the node 10 s early.
   /// A shorter grace period on the skipping side has that effect.
   func testTheComparisonFailsIfSkippingIsBiased() throws {
-    try LongRun.require()
+    try LongRun.requireFull()
     let text = """
       duration: 100s
       kubernetes: {controlPlane: aws:us-east-1, nodes: 105, podsPerNode: 1, toleration: 5s,

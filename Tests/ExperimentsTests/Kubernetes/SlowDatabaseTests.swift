@@ -42,7 +42,7 @@ final class SlowDatabaseTests: XCTestCase {
   func testSlowerLinksAndDisksNeverShortenTheDowntimeAndCostTheLock() throws {
     try LongRun.require()
     let steps = [10, 100, 400, 1_000, 2_500, 6_000, 12_000, 24_000]
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 2, long: 20)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 20)) { draws in
       let seed = draws.next()
       for (slow, replicas) in [(slowLinks, 1), (slowLinks, 3), (slowDisks, 1), (slowDisks, 3)] {
         var longest = 0.0
