@@ -160,7 +160,7 @@ final class KeepFolderTests: XCTestCase {
     }
   }
 
-  func testWrongOptionsAreExplained() {
+  func testWrongOptionsAreExplained() throws {
     let rows = [
       ("run builtin:three-zones --shard 0/2", "'--shard' needs '--keep <folder>'"),
       ("run builtin:three-zones --require-kept", "'--require-kept' needs '--keep <folder>'"),
@@ -172,10 +172,12 @@ final class KeepFolderTests: XCTestCase {
       ("check --seed 1 --keep k", "cannot be combined with '--keep'"),
       ("plan --users aws:us-east-1 --keep k --shard 0/2", "cannot be divided with --shard"),
     ]
-    for (line, text) in rows {
-      let stage = Stage()
-      XCTAssertEqual(stage.run(arguments(line)), .usage, line)
-      assert(stage, says: text)
+    try withFolder { folder in
+      for (line, text) in rows {
+        let stage = Stage()
+        XCTAssertEqual(stage.run(arguments(line).map { $0 == "k" ? folder : $0 }), .usage, line)
+        assert(stage, says: text)
+      }
     }
   }
 
