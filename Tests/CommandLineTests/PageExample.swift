@@ -2,17 +2,13 @@ import FedsimResults
 import FedsimTestSupport
 import XCTest
 
-@testable import FedsimCommands
-
 /// Runs `fedsim` with `arguments`, and returns the command and its output as Markdown, for the top
-/// of a generated page. Paths in `scenarios` are relative to the repository.
-func pageExample(_ arguments: String, exitCode: ExitCode = .done) -> String {
-  let words = arguments.split(separator: " ").map {
-    $0.hasPrefix("scenarios/") ? Repository.root.appending(path: $0).path : String($0)
-  }
-  let stage = Stage(simulator: .fastest)
-  XCTAssertEqual(stage.run(words), exitCode, stage.complained)
-  let output = (stage.complained + stage.printed).replacing(Repository.root.path + "/", with: "")
+/// of a generated page. It runs in the repository's folder, because an absolute path would make the
+/// line breaks depend on where the repository is.
+func pageExample(_ arguments: String, exitCode: ExitCode = .done) throws -> String {
+  let (status, output) = try Programs.fastest().run("fedsim \(arguments)")
+  XCTAssertEqual(status, exitCode.rawValue, output)
+  XCTAssertFalse(output.contains(Repository.root.path + "/scenarios"), output)
   let comment = exitCode == .done ? "" : "  # exits with \(exitCode.rawValue)"
   return "```sh\nfedsim \(arguments)\(comment)\n```\n\n```text\n\(output)```\n"
 }

@@ -27,7 +27,7 @@ final class ReferenceTests: XCTestCase {
       ("invariants", "Invariants", table(ReferenceManual.invariants, "Name", ["Title", "Class"])),
       ("commands", "Commands", commands), ("limits", "Input limits", limits),
     ]
-    let examples: [String: String] = [
+    let examples: [String: String] = try [
       "keys": pageExample("explain groups.electionTimeout"),
       "faults": pageExample("explain partition"), "metrics": pageExample("explain client.unserved"),
       "diagnostics": pageExample(
