@@ -15,11 +15,12 @@ final class StepTests: XCTestCase {
 
   func testAStepThatNeedsAMemberListsThoseOfItsRegionAndCluster() {
     let steps = ["forceNewCluster", "promoteMember", "replaceMember", "removeMember", "restart"]
-    for (step, target) in steps.map({ ($0, "us-east-1") }) + [("replaceMember", "leader")] {
+    let cases = steps.flatMap { step in ["us-east-1", "us-east-2", "b"].map { (step, $0) } }
+    for (step, target) in cases + [("replaceMember", "leader")] {
       let text = """
         duration: 30s
-        regions: [us-east-1]
-        groups: [{name: a, members: {us-east-1: 1}}, {name: b, members: {us-east-1: 1}}]
+        regions: [us-east-1, us-east-2]
+        groups: [{name: a, members: {us-east-2: 1}}, {name: b, members: {us-east-1: 1}}]
         steps:
         - {at: 1s, do: addLearner, region: us-east-1, group: b}
         - {at: 5s, do: \(step), target: \(target), group: b}
@@ -27,7 +28,8 @@ final class StepTests: XCTestCase {
       let errors = ScenarioReader.read(bytes: Array(text.utf8), name: "test.yaml").diagnostics
       XCTAssertEqual(
         errors.map(\.message), ["the target of this step must be a single member"], text)
-      XCTAssertEqual(errors.first?.help, #"choose from "b/us-east-1a", "b/us-east-1b""#, text)
+      let voter = step == "promoteMember" ? "" : #""b/us-east-1a", "#
+      XCTAssertEqual(errors.first?.help, #"choose from \#(voter)"b/us-east-1b""#, text)
     }
   }
 

@@ -56,7 +56,7 @@ extension PlanBuilder {
     case "promoteMember":
       return stepMember(view).map { .promoteMember(group: $0.group, member: $0.member) }
     case "removeMember": return stepTarget(view).map { .removeMember($0) }
-    case "destroy": return stepTarget(view, regions: true).map { .loseForever($0) }
+    case "destroy": return target(view).map { .loseForever($0) }
     case "transferLeader":
       guard case .transferLeader(let group, let member)? = transfer(view) else { return nil }
       return .transferLeader(group: group, member: member)
@@ -157,37 +157,50 @@ extension PlanBuilder {
 
   private mutating func stepMember(_ view: ObjectView) -> (group: Int, member: Int)? {
     guard let node = view.node("target"), let text = node.string else { return nil }
-    let isMember = groups.contains { $0.plan.members.contains { $0.name == text } }
-    guard !isMember, regionIndex[text] != nil || text == "leader" else {
+    guard text == "leader" || namesSeveralMembers(text) else {
       return namedMember(text, in: view.node("group"), at: node.span, orElse: [])
     }
-    rejectTarget(of: view, region: regionIndex[text])
+    rejectTarget(text, of: view)
     return nil
   }
 
-  /// Reports that a step's target is `region`, or the leader if that is nil, and lists the members
-  /// among which the user must choose.
-  private mutating func rejectTarget(of view: ObjectView, region: Int?) {
-    let chosen = view.node("group")?.string
-    let names = groups.map(\.plan).filter { chosen == nil || $0.name == chosen }.flatMap { group in
-      group.members.filter { region == nil || $0.region == region }
-        .map { quoted("\(group.name)/\($0.name)") }
-    }
-    findings.add(
-      .unknownMember, "the target of this step must be a single member", at: view.caret("target"),
-      label: region == nil ? "this step needs the member's name" : "this is a region",
-      help: names.isEmpty ? "there is no such member" : "choose from \(names.abbreviated(to: 9))")
+  /// Returns whether `text` is the name of a region or a cluster, and not that of a member.
+  private func namesSeveralMembers(_ text: String) -> Bool {
+    (regionIndex[text] != nil || groups.contains { $0.plan.name == text })
+      && !groups.contains { $0.plan.members.contains { $0.name == text } }
   }
 
-  private mutating func stepTarget(
-    _ view: ObjectView, regions allowsRegions: Bool = false
-  ) -> ScenarioFault.MemberTarget? {
-    guard let found = target(view) else { return nil }
-    if case .region(let region, _) = found, !allowsRegions {
-      rejectTarget(of: view, region: region)
-      return nil
+  /// Reports that a step's target `text` is not a member's name. It lists the suitable members in
+  /// that region or cluster, or all suitable members if there are none.
+  private mutating func rejectTarget(_ text: String, of view: ObjectView) {
+    let chosen = group(view.node("group"))
+    let needsLearner = view.text("do") == "promoteMember"
+    let added = zip(root.views("steps"), newcomers).filter { $0.0.text("do") == "addLearner" }
+    var suitable: [String] = []
+    var meant: [String] = []
+    for (number, group) in groups.map(\.plan).enumerated() where chosen == nil || number == chosen {
+      let learners = added.compactMap(\.1).filter { $0.group == number }.flatMap(\.members)
+      for (position, member) in group.members.enumerated()
+      where !needsLearner || member.isLearner || learners.contains(position) {
+        let name = quoted("\(group.name)/\(member.name)")
+        suitable.append(name)
+        if member.region == regionIndex[text] || group.name == text { meant.append(name) }
+      }
     }
-    return found
+    let names = meant.isEmpty ? suitable : meant
+    findings.add(
+      .unknownMember, "the target of this step must be a single member", at: view.caret("target"),
+      label: "this step needs the name of a \(needsLearner ? "learner" : "member")",
+      help: names.isEmpty
+        ? "first add one with the step \"addLearner\"" : "choose from \(names.abbreviated(to: 9))")
+  }
+
+  private mutating func stepTarget(_ view: ObjectView) -> ScenarioFault.MemberTarget? {
+    guard let text = view.text("target"), text != "leader",
+      regionIndex[text] != nil || namesSeveralMembers(text)
+    else { return target(view) }
+    rejectTarget(text, of: view)
+    return nil
   }
 
   // MARK: - Words
