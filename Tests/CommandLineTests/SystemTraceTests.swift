@@ -15,6 +15,25 @@ final class SystemTraceTests: XCTestCase {
     """
   }
 
+  func testAMembershipChangeThatFailsOrDoesNotEndIsNotShownAsDone() throws {
+    let scenario = """
+      duration: 20s
+      regions: [east]
+      groups: [{ name: etcd, members: { east: 3 }, learners: { east: 1 } }]
+      load: [{ from: east, operation: put, arrivals: { fixed: 5/s } }]
+      faults: [{ at: 4s, kind: crash, target: east-c }, { at: 12s, kind: crash, target: east-b }]
+      steps:
+        - { at: 9s, do: promoteMember, target: east-a }
+        - { at: 14s, do: promoteMember, target: east-d }
+      """
+    let output = try Programs.fastest().output(
+      of: ["trace", "-", "--follow", "outage", "--width", "120"], input: scenario)
+    let text = String(decoding: output, as: UTF8.self)
+    XCTAssertTrue(text.contains(#""promote east-a" fails: etcdserver: can only promote"#), text)
+    XCTAssertTrue(text.contains(#""promote east-d" begins"#), text)
+    XCTAssertFalse(text.contains("is promoted"), text)
+  }
+
   func testAServiceSaysWhyACallerKeepsADeadEndpoint() throws {
     try LongRun.require()
     let (loss, removal) = (

@@ -11,7 +11,7 @@ import FedsimSimKernel
 struct DisruptionLog {
   struct Disruption {
     /// What happens, such as "us-east-1 is lost", and its short name, such as "lose us-east-1".
-    let clause: String
+    var clause: String
     let name: String
     /// The index of the fault in the plan; -1 for a step.
     let fault: Int
@@ -42,14 +42,32 @@ struct DisruptionLog {
       guard let index = plan.steps.firstIndex(where: { $0.text == event.text && !$0.isRollout })
       else { return }
       add(outcome.steps[index], -1, plan.steps[index].group, at: time)
+      switch plan.steps[index].kind {
+      case .addMember, .promoteMember, .removeMember, .replaceMember:
+        // etcd can refuse these, so their result is stated only when they end.
+        let last = all.count - 1
+        (all[last].clause, all[last].ending) = ("\(step(event.text)) begins", all[last].clause)
+      default: break
+      }
     case .faultEnded, .stepEnded:
       let index = all.firstIndex {
-        $0.end == nil && $0.fault == event.fault && event.text.hasPrefix($0.name)
+        $0.end == nil && $0.fault == event.fault
+          && (event.text == $0.name || event.text.hasPrefix($0.name + ": "))
       }
-      if let index { all[index].end = time }
+      guard let index else { return }
+      all[index].end = time
+      // The event of a failed step has a colon and the reason after the step's name.
+      let name = all[index].name
+      if event.text != name {
+        all[index].ending = "\(step(name)) fails\(event.text.dropFirst(name.count))"
+        // A trace shows only the beginning of a step that takes no time.
+        if time == all[index].start { all[index].clause = all[index].ending }
+      }
     default: break
     }
   }
+
+  private func step(_ name: String) -> String { "the step \"\(outcome.withoutProvider(name))\"" }
 
   private mutating func add(
     _ summary: Outcome.FaultSummary, _ fault: Int, _ group: Int?, at time: SimTime

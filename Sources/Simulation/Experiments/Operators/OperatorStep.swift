@@ -215,6 +215,10 @@ struct OperatorStep: Sendable {
       return scheduleAdvance(Self.retryPause, &system.engine)
     }
     if system.engine.members[member].roster.reflects(change) {
+      // Unless an earlier attempt has promoted it, the member was a voter before the step.
+      if case .promoteMember = plan.kind, lastError == nil {
+        return handleMembershipResponse(.notLearner, &system.engine)
+      }
       return enter(stage + 1, wait: .zero, &system.engine)
     }
     isAwaitingResponse = true
