@@ -55,7 +55,7 @@ final class PageTests: XCTestCase {
     "Sources/Documentation/kubernetes.md": 1_370,
     "Sources/Documentation/users.md": 1_230,
     "Sources/Documentation/databases.md": 940,
-    "Sources/Documentation/model.md": 1_520,
+    "Sources/Documentation/model.md": 1_540,
     "Sources/Documentation/discovery.md": 730,
     "Sources/Documentation/federating.md": 1_070,
     "Sources/Documentation/validation.md": 2_860,
