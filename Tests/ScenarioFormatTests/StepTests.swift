@@ -16,7 +16,8 @@ final class StepTests: XCTestCase {
   func testAStepThatNeedsAMemberListsThoseOfItsRegionAndCluster() {
     let steps = ["forceNewCluster", "promoteMember", "replaceMember", "removeMember", "restart"]
     let cases = steps.flatMap { step in ["us-east-1", "us-east-2", "b"].map { (step, $0) } }
-    for (step, target) in cases + [("replaceMember", "leader")] {
+    let mistyped = ["us-east-1x", "b/us-east-1x"].map { ("promoteMember", $0) }
+    for (step, target) in cases + mistyped + [("replaceMember", "leader")] {
       let text = """
         duration: 30s
         regions: [us-east-1, us-east-2]
@@ -30,6 +31,19 @@ final class StepTests: XCTestCase {
         errors.map(\.message), ["the target of this step must be a single member"], text)
       let voter = step == "promoteMember" ? "" : #""b/us-east-1a", "#
       XCTAssertEqual(errors.first?.help, #"choose from \#(voter)"b/us-east-1b""#, text)
+    }
+  }
+
+  func testATransferToAnUnsuitableTargetListsTheVoters() {
+    for target in ["us-east-2", "etcd"] {
+      let text = """
+        duration: 30s
+        regions: [us-east-1, us-east-2]
+        groups: [{name: etcd, members: {us-east-1: 1}}]
+        steps: [{at: 5s, do: transferLeader, target: \(target)}]
+        """
+      let errors = ScenarioReader.read(bytes: Array(text.utf8), name: "test.yaml").diagnostics
+      XCTAssertEqual(errors.map(\.help), [#"choose from "etcd/us-east-1a""#], text)
     }
   }
 

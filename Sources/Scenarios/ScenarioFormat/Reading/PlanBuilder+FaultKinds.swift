@@ -1,6 +1,7 @@
 import FedsimJSON
 import FedsimPlans
 import FedsimSimKernel
+import FedsimText
 
 extension PlanBuilder {
   mutating func faultKind(_ view: ObjectView) -> ScenarioFault.Kind? {
@@ -138,6 +139,10 @@ extension PlanBuilder {
   mutating func transfer(_ view: ObjectView) -> ScenarioFault.Kind? {
     guard let node = view.node("target"), let text = node.string else { return nil }
     let chosen = view.node("group")
+    func voters(of group: GroupPlan) -> String {
+      let names = group.members.filter { !$0.isLearner }.map { quoted("\(group.name)/\($0.name)") }
+      return "choose from \(names.abbreviated(to: 9))"
+    }
     var found: (group: Int, member: Int)?
     if let region = regionIndex[text] {
       guard let number = chosen == nil ? (groups.count == 1 ? 0 : nil) : group(chosen) else {
@@ -153,16 +158,22 @@ extension PlanBuilder {
         findings.add(
           .unknownMember,
           "cluster \(quoted(groups[number].plan.name)) has no voter in \(quoted(text))",
-          at: node.span)
+          at: node.span, help: voters(of: groups[number].plan))
         return nil
       }
       found = (number, first)
+    } else if namesSeveralMembers(text), let named = groups.first(where: { $0.plan.name == text }) {
+      findings.add(
+        .unknownMember, "the new leader must be a member or a region, not a cluster",
+        at: node.span, help: voters(of: named.plan))
     } else {
       found = namedMember(text, in: chosen, at: node.span, orElse: [])
     }
     guard let found else { return nil }
     if groups[found.group].plan.members[found.member].isLearner {
-      findings.add(.unknownMember, "a learner cannot become leader", at: node.span)
+      findings.add(
+        .unknownMember, "a learner cannot become leader", at: node.span,
+        help: voters(of: groups[found.group].plan))
       return nil
     }
     return .transferLeader(group: found.group, member: found.member)

@@ -157,7 +157,12 @@ extension PlanBuilder {
 
   private mutating func stepMember(_ view: ObjectView) -> (group: Int, member: Int)? {
     guard let node = view.node("target"), let text = node.string else { return nil }
-    guard text == "leader" || namesSeveralMembers(text) else {
+    let isMember = groups.map(\.plan).contains { group in
+      group.members.contains { text == $0.name || text.hasSuffix("/" + $0.name) }
+    }
+    // The nearest name to that of a mistyped learner could be a voter's.
+    let isUnknownLearner = !isMember && view.text("do") == "promoteMember"
+    guard text == "leader" || namesSeveralMembers(text) || isUnknownLearner else {
       return namedMember(text, in: view.node("group"), at: node.span, orElse: [])
     }
     rejectTarget(text, of: view)
@@ -165,7 +170,7 @@ extension PlanBuilder {
   }
 
   /// Returns whether `text` is the name of a region or a cluster, and not that of a member.
-  private func namesSeveralMembers(_ text: String) -> Bool {
+  func namesSeveralMembers(_ text: String) -> Bool {
     (regionIndex[text] != nil || groups.contains { $0.plan.name == text })
       && !groups.contains { $0.plan.members.contains { $0.name == text } }
   }
