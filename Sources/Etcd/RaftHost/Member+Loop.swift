@@ -72,6 +72,7 @@ extension Member {
       for i in ready.entries.indices { bytes += Int(ready.entries[i].omittedBytes) }
       let duration = disk.nextSync(bytes: bytes, at: now)
       disk.skipped.recordSync(duration, isExtra: !ready.mustSync, at: now)
+      scheduler.recordSync(duration, at: now)
       output.sync = duration == .zero ? nil : duration
     }
     if output.sync == nil { finishReady(at: now, books: &books, output: &output) }

@@ -15,6 +15,8 @@ public struct ReadyScheduler: Sendable {
   public var busyUntil: SimTime = .zero
   /// The time at which it will have sent the messages and written the entries of the latest Ready.
   public var readyDoneAt: SimTime = .zero
+  /// The end of the latest fsync whose write had to queue for the processor, including that wait.
+  private var syncDoneAt: SimTime = .zero
   /// The time for which the loop waited for the processor before its latest turn, and the time of
   /// that turn. A turn can take several Readies that need no fsync.
   public private(set) var lastWait: SimDuration = .zero
@@ -24,14 +26,21 @@ public struct ReadyScheduler: Sendable {
   /// Whether the loop is in the processor's queue, so that `wait` is final.
   private var isQueued: Bool = false
 
+  /// Records a Ready's fsync. It cannot overlap the wait of its own write for the processor, so the
+  /// next Ready follows only after both.
+  @inline(__always) mutating func recordSync(_ duration: SimDuration, at now: SimTime) {
+    if busyUntil > now { syncDoneAt = busyUntil + duration }
+  }
+
   /// Returns whether the loop may take a Ready now. Otherwise `output` says when to ask again,
   /// unless an earlier call has done so.
   @inline(__always) mutating func admitsReady(at now: SimTime, output: inout MemberOutput) -> Bool {
     if let wait, now < wait.upperBound { return false }
-    if busyUntil > now, !isQueued {
+    if max(busyUntil, syncDoneAt) > now, !isQueued {
       let start = wait?.lowerBound ?? now
-      isQueued = readyDoneAt <= now
-      let end = min(isQueued ? busyUntil : readyDoneAt, start + Self.longestWait)
+      let previousDoneAt = max(readyDoneAt, syncDoneAt)
+      isQueued = previousDoneAt <= now
+      let end = min(isQueued ? busyUntil : previousDoneAt, start + Self.longestWait)
       if end > now {
         (wait, output.resumeAt) = (start..<end, end)
         return false

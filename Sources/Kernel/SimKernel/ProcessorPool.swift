@@ -10,12 +10,17 @@ public struct ProcessorPool: Sendable {
   /// Drops all work.
   public mutating func reset() { for i in freeAt.indices { freeAt[i] = .zero } }
 
-  /// Adds work that is ready at `time` and takes `cost`, on the processor that is free first;
-  /// returns when it will be done.
+  /// Adds work that is ready at `time` and takes `cost`, and returns when it will be done.
+  ///
+  /// Of the processors that can start it first, it takes the one that is busy for longest. Work
+  /// that is ready only later would otherwise reserve a processor that others could use until then.
   public mutating func admit(at time: SimTime, cost: SimDuration) -> SimTime {
-    var first = 0
-    for i in freeAt.indices where freeAt[i] < freeAt[first] { first = i }
-    freeAt[first] = max(freeAt[first], time) + cost
-    return freeAt[first]
+    var best = 0
+    for i in freeAt.indices {
+      let (start, bestStart) = (max(freeAt[i], time), max(freeAt[best], time))
+      if start == bestStart ? freeAt[i] > freeAt[best] : start < bestStart { best = i }
+    }
+    freeAt[best] = max(freeAt[best], time) + cost
+    return freeAt[best]
   }
 }

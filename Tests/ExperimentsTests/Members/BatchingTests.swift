@@ -48,6 +48,38 @@ final class BatchingTests: XCTestCase {
     }
   }
 
+  /// A sample of the random clusters rarely has these bottlenecks.
+  func testASlowerDiskDoesNotRelieveAProcessor() throws {
+    try LongRun.require()
+    let small = "groups.preset=etcd-3.5-small"
+    let cases: [(bottleneck: String, overrides: [String], disks: [Int])] = [
+      (
+        "a leader that reads many small flushes",
+        [small, "groups.members.a=5", "load.members=roundRobin", "clients=362"], [10, 1_982]
+      ),
+      (
+        "a write to the log that queues behind requests",
+        ["groups.preset=cloud", "groups.members.a=1", "clients=30"], [10, 100]
+      ),
+      (
+        "shared processors",
+        [small, "groups.sharedProcessors=2", "load.members=leader", "clients=87"], [36, 1_260]
+      ),
+      (
+        "a full window of appends",
+        ["groups.members.a=5", "groups.sharedProcessors=2", "load.members=leader", "clients=1292"],
+        [24, 122, 1_961]
+      ),
+    ]
+    for (bottleneck, overrides, disks) in cases {
+      let rates = try disks.map { disk in
+        let common = ["duration=4s", "warmup=1s", "regions.a.interZone=1ms", "disk=\(disk)us"]
+        return try simulate(yaml: Self.scenario, common + overrides).sum(of: .operationsSucceeded)
+      }
+      for rate in rates.dropFirst() { XCTAssertLessThan(rate * 100, rates[0] * 105, bottleneck) }
+    }
+  }
+
   func testBatchesGrowWithTheClientsOnAFastDisk() throws {
     try LongRun.require()
     let sizes = try [1, 16, 64].map { clients in

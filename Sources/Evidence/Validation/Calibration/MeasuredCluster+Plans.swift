@@ -8,10 +8,14 @@ extension MeasuredCluster {
 
   /// Processors of the machine on which all members ran (`Benchmarks/README.md`).
   private static let processors = 2
+  /// The processors that the members had while throughput was measured, rounded to a whole number.
+  /// The clients and the delay router used the rest (`Benchmarks/README.md`).
+  static let processorsUnderLoad: Int = 1
 
   /// A plan of this cluster: each member in a region of its own, clients beside their members.
   func plan(
-    duration: SimDuration, loads: [LoadPlan] = [], leader: Int? = 0, faults: [ScenarioFault] = []
+    duration: SimDuration, loads: [LoadPlan] = [], leader: Int? = 0, faults: [ScenarioFault] = [],
+    processors: Int = MeasuredCluster.processors
   ) -> Plan {
     let n = memberCount
     let links = (0..<n * n).map { i in link(from: i / n, to: i % n) }
@@ -26,7 +30,7 @@ extension MeasuredCluster {
       requestTimeout: .seconds(5)
         + measurement.heartbeat * Int64(2 * measurement.electionTicks), preset: "")
     group.version = EtcdVersion(measurement.version) ?? .standard
-    group.sharedProcessors = Self.processors
+    group.sharedProcessors = processors
     return Plan(
       name: "calibration", title: "", question: "", duration: duration, warmup: .zero, seed: 1,
       regions: (0..<n).map { RegionPlan(name: "r\($0)", interZone: .zero, intraZone: .zero) },

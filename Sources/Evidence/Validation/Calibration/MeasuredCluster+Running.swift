@@ -80,7 +80,9 @@ extension MeasuredCluster {
     let warm = SimDuration.microseconds(3_750) * Int64(share)
     let length = share < 400 ? max(.milliseconds(10) * Int64(share), least) : .seconds(4)
     let probe = try Experiment(
-      plan: plan(duration: settling + least + warm + length, loads: loads)
+      plan: plan(
+        duration: settling + least + warm + length, loads: loads,
+        processors: Self.processorsUnderLoad)
     ).watch(seed: seed, with: Probe(loadCount: 1))
     // Long round trips fit a window few times: it begins as the measured one did, with a request.
     let begun = probe.finished.map(\.intended).filter { $0 - .zero >= settling }.min()

@@ -1,3 +1,4 @@
+import FedsimFederation
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
@@ -46,9 +47,8 @@ extension Engine {
     }
     let isBuffered = runtimes[member].toPeerHops[position].joinFlush(
       isAppend: type == .append, at: now)
-    var work = groups[cluster].plan.machine.message
-    if isBuffered { work = work * MachinePlan.bufferedMessagePercent / 100 }
-    total += work
+    let furtherEntries = outgoing.message.furtherUncommittedEntries
+    total += messageWork(in: cluster, isBuffered: isBuffered, furtherEntries: furtherEntries)
     guard
       let delivery = type == .append
         ? sendAppend(bytes: bytes, from: member, toPosition: position)
@@ -56,8 +56,23 @@ extension Engine {
           .map({ runtimes[member].toPeerHops[position].delivery(ofRaftMessage: $0) })
     else { return trace(target, .lost(outgoing.message)) }
     let slot = packets.insert(&outgoing, from: member, sent: now)
-    packets[slot].header.work = work
+    packets[slot].header.isBuffered = isBuffered
+    packets[slot].header.furtherEntries = furtherEntries
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
+  }
+
+  /// Returns the processor time to send or to receive a message.
+  ///
+  /// A leader sends each new entry in an append of its own, and combines them when its window is
+  /// full. An entry is assumed to cost the same in both cases, because a stream encodes little more
+  /// than the entries of consecutive appends (rafthttp/msgappv2_codec.go). The committed entries
+  /// with which a follower catches up are charged only by their size, in `sendAppend`.
+  @inline(__always) private func messageWork(
+    in cluster: ClusterID, isBuffered: Bool, furtherEntries: Int64
+  ) -> SimDuration {
+    let whole = groups[cluster].plan.machine.message
+    let buffered = whole * MachinePlan.bufferedMessagePercent / 100
+    return (isBuffered ? buffered : whole) + buffered * furtherEntries
   }
 
   /// Sends log entries over their own connection, and returns when the peer has decoded them. If
@@ -91,11 +106,17 @@ extension Engine {
       return refuseAppend(dropPacket(slot, at: member), at: member)
     }
     if deferIfPaused(member, memberEvent: .packetArrived(slot: slot)) { return }
-    let (cluster, work) = (cluster(of: member), header.work)
+    let (cluster, sender, peer) = (cluster(of: member), packets[slot].sender, position(of: member))
+    let sharesRead = runtimes[sender].toPeerHops[peer][readEndOfAppends: header.isAppend] > now
+    let work = messageWork(
+      in: cluster, isBuffered: header.isBuffered || sharesRead,
+      furtherEntries: header.furtherEntries)
     guard work > .zero || groups[cluster].plan.machine.wakeUp > .zero else {
       return deliverPacket(slot, to: member)
     }
-    schedule(.packetProcessed(slot: slot), for: member, at: process(work, at: member), .message)
+    let done = process(work, at: member)
+    if !sharesRead { runtimes[sender].toPeerHops[peer][readEndOfAppends: header.isAppend] = done }
+    schedule(.packetProcessed(slot: slot), for: member, at: done, .message)
     guard header.forwardedRequests > 0 else { return }
     // The leader also bears the cost of the client requests that a follower forwards.
     _ = process(groups[cluster].plan.machine.request * header.forwardedRequests, at: member)
@@ -162,7 +183,6 @@ extension Engine {
     }
     let written = members[target].disk.write(bytes, at: now)
     let slot = packets.insert(&snapshot, from: member, sent: now)
-    packets[slot].header.work = groups[cluster(of: member)].plan.machine.message
     packets[slot].incarnations = (members[member].incarnation, members[target].incarnation)
     schedule(.packetArrived(slot: slot), for: target, at: max(arrival, written), .message)
   }
@@ -184,6 +204,15 @@ extension Engine {
       .timer(report, incarnation: packet.incarnations.sender), for: sender, at: now + delay,
       .message)
     return isSameProcess && !isCut
+  }
+}
+
+extension Message {
+  /// The number of uncommitted entries after the first, if this is an append.
+  @inline(__always) fileprivate var furtherUncommittedEntries: Int64 {
+    guard type == .append, entries.count > 1 else { return 0 }
+    let committed = max(0, Int64(commit.rawValue) - Int64(index.rawValue))
+    return max(0, Int64(entries.count) - committed - 1)
   }
 }
 

@@ -21,6 +21,9 @@ public struct Hop: Sendable {
   /// The latest flush of log entries, and that of other Raft messages.
   private var appendFlush: Flush = Flush()
   private var messageFlush: Flush = Flush()
+  /// The ends of the receiver's latest reads from those two streams.
+  private var appendReadEnd: SimTime = .zero
+  private var messageReadEnd: SimTime = .zero
 
   public init(_ median: SimDuration, _ spread: QuantileTable, _ draws: Draws, keepsOrder: Bool) {
     self.median = median
@@ -36,6 +39,14 @@ public struct Hop: Sendable {
     let flush = Flush(sent: now, delay: drawDelay())
     if isAppend { appendFlush = flush } else { messageFlush = flush }
     return false
+  }
+
+  /// The time at which the receiver's processor ends its latest read from a stream. The stream is
+  /// read through a buffer (rafthttp/stream.go, streamReader.decodeLoop), so the messages that
+  /// arrive until then need no system call of their own.
+  subscript(readEndOfAppends isAppend: Bool) -> SimTime {
+    get { isAppend ? appendReadEnd : messageReadEnd }
+    set { if isAppend { appendReadEnd = newValue } else { messageReadEnd = newValue } }
   }
 
   /// Returns the time at which an append of the latest flush that reached the machine at `arrival`

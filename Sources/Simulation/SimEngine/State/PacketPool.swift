@@ -11,8 +11,11 @@ struct Packet: Sendable {
     /// The number of client requests that a follower forwards with the message.
     var forwardedRequests: Int64 = 0
     var isSnapshot: Bool = false
-    /// The processor time that the receiver needs for the message.
-    var work: SimDuration = .zero
+    var isAppend: Bool = false
+    /// Whether the message shares the flush of an earlier one.
+    var isBuffered: Bool = false
+    /// The number of uncommitted entries after the first that an append carries.
+    var furtherEntries: Int64 = 0
   }
 
   var header: Header = Header()
@@ -34,7 +37,8 @@ struct Packet: Sendable {
     let body = new.message.index.rawValue << 40 ^ new.message.commit.rawValue << 16
     header = Header(
       digestWord: head ^ body ^ UInt64(count) << 4 ^ (new.message.reject ? 1 << 63 : 0),
-      forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: new.state != nil)
+      forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: new.state != nil,
+      isAppend: type == .append)
     (sent, isInFlight) = (now, true)
     swap(&outgoing, &new)
   }
