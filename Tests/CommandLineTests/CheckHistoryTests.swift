@@ -126,11 +126,11 @@ final class CheckHistoryTests: XCTestCase {
   }
 
   func testTheOutputDoesNotDependOnTheNumberOfThreads() {
-    let lines = (0..<40).flatMap { key in
-      [("write", 1, 0), ("read", key % 10 == 7 ? 2 : 1, 2)].map { function, value, call in
-        #"{"process":0,"f":"\#(function)","key":\#(key),"value":\#(value),"#
-          + #""call":\#(call),"return":\#(call + 1)}"#
-      }
+    var lines: [String] = []
+    for key in 0..<40 {
+      let read = key % 10 == 7 ? 2 : 1
+      lines.append(#"{"process":0,"f":"write","key":\#(key),"value":1,"call":0,"return":1}"#)
+      lines.append(#"{"process":0,"f":"read","key":\#(key),"value":\#(read),"call":2,"return":3}"#)
     }
     let texts = ["1", "2", "16"].map {
       check(lines.joined(separator: "\n"), "--format=json", "--jobs", $0).text

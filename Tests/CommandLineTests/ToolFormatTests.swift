@@ -16,11 +16,11 @@ final class ToolFormatTests: XCTestCase {
     let formats = ToolFormat.allCases
     try? withFolder { folder in
       let stage = Stage(simulator: .fastest)
-      stage.run(
-        ["run", "builtin:region-outage", "--set", "duration=40s", "--seeds", "1..2"]
-          + ["--set", "load.0.arrivals.poisson=20/s"]
-          + ["--expect", "client.write.latency p99 < 1ms", "--expect", "raft.catchUp p50 < 1s"]
-          + formats.flatMap { ["--export", "\($0.rawValue)=\(folder)/\($0.rawValue)"] })
+      var words = ["run", "builtin:region-outage", "--set", "duration=40s", "--seeds", "1..2"]
+      words += ["--set", "load.0.arrivals.poisson=20/s"]
+      words += ["--expect", "client.write.latency p99 < 1ms", "--expect", "raft.catchUp p50 < 1s"]
+      for name in formats.map(\.rawValue) { words += ["--export", "\(name)=\(folder)/\(name)"] }
+      stage.run(words)
       for format in formats { documents[format] = try read("\(folder)/\(format.rawValue)") }
     }
     return documents

@@ -11,9 +11,10 @@ final class CallGraphTests: XCTestCase {
     try tree(scenario.text)
     return scenario.callTree.dropFirst().map { line in
       let indent = line.prefix { !$0.isLetter }
-      return String(repeating: ".", count: indent.count / 3 - 1)
-        + line.dropFirst(indent.count).prefix { $0 != " " }
-        + (line.hasSuffix("[guessed]") ? "?" : "")
+      let depth = String(repeating: ".", count: indent.count / 3 - 1)
+      let name = line.dropFirst(indent.count).prefix { $0 != " " }
+      let mark = line.hasSuffix("[guessed]") ? "?" : ""
+      return "\(depth)\(name)\(mark)"
     }.joined(separator: " ")
   }
 

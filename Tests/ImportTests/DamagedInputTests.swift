@@ -147,12 +147,13 @@ final class DamagedInputTests: XCTestCase {
       Pastes.nodesInYAML, ClusterFiles.nodes, Pastes.statusTable, Pastes.scrape(of: 0),
     ] {
       let (all, expected) = (lines(sample), try imported(sample))
-      let forms = [
+      var forms: [String] = [
         all.map { "\u{1B}[1;34m" + $0.replacing(":", with: "\u{1B}[m\u{1B}[K:") }.joined(),
         "```console\nme@secret:~$ cat file\n\(sample)```", "`\(sample.dropLast())`",
-        all.map { "> " + $0 }.joined(), all.map { "dir/file.txt:" + $0 }.joined(),
-        all.map { "secret-1: " + $0 }.joined(), all.map { "    " + $0 }.joined(),
       ]
+      for prefix in ["> ", "dir/file.txt:", "secret-1: ", "    "] {
+        forms.append(all.map { prefix + $0 }.joined())
+      }
       for form in forms {
         let result = try imported(form)
         XCTAssertEqual(result.text, expected.text, form)

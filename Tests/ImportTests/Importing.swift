@@ -36,9 +36,12 @@ func assertValues(
 ) throws {
   let root = try tree(scenario.text)
   for (path, value) in expected {
-    let node = path.split(separator: ".").reduce(Optional(root)) { node, key in
-      Int(key).flatMap { node?.elements?.dropFirst($0).first } ?? node?[String(key)]
-        ?? node?.elements?.first { $0["name"]?.string == String(key) }
+    var node: JSONNode? = root
+    for key in path.split(separator: ".").map(String.init) {
+      let elements = node?.elements ?? []
+      let byIndex = Int(key).flatMap { elements.dropFirst($0).first }
+      let byName = elements.first { $0["name"]?.string == key }
+      node = byIndex ?? node?[key] ?? byName
     }
     XCTAssertEqual(json(node)?.filter { $0 != "\"" }, value, path, file: file, line: line)
   }

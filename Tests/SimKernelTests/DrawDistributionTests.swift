@@ -105,7 +105,8 @@ final class DrawDistributionTests: XCTestCase {
       for _ in 0..<20_000 {
         let value = Double(draws.exponential(mean: .seconds(1)).nanoseconds) / 1e9
         XCTAssertGreaterThanOrEqual(value, 0)
-        counts[min(19, Int(20 * (1 - exp(-value))))] += 1
+        let quantile: Double = 1 - exp(-value)
+        counts[min(19, Int(20 * quantile))] += 1
       }
       XCTAssertLessThan(ChiSquare.statistic(uniform: counts), ChiSquare.bound(cells: 20))
     }

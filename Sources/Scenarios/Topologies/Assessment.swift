@@ -82,10 +82,11 @@ public struct Assessment: Sendable {
     traffic = Int64(
       clamping: bytes * 2_592_000_000_000_000 / Int128(outcome.duration - outcome.warmup))
     let groups = scenario.plan.groups
-    price = Int64(
-      clamping: Int128(traffic) * Int128(request.prices.gigabyte) / 1_000_000_000
-        + Int128(request.prices.member) * Int128(groups.reduce(0) { $0 + $1.members.count })
-        + Int128(request.prices.cluster) * Int128(groups.count))
+    let members = groups.reduce(0) { $0 + $1.members.count }
+    let trafficPrice = Int128(traffic) * Int128(request.prices.gigabyte) / 1_000_000_000
+    let memberPrice = Int128(request.prices.member) * Int128(members)
+    let clusterPrice = Int128(request.prices.cluster) * Int128(groups.count)
+    price = Int64(clamping: trafficPrice + memberPrice + clusterPrice)
   }
 
   public var name: String { topology.name }

@@ -51,7 +51,8 @@ final class GitOpsPresetTests: XCTestCase {
         #""preset": "argocd", "controllers": { \#(keys) }"#, objects: 200 / clusters,
         clusters: clusters, seconds: 20)
       // There are 200 Applications, the burst is 150, and the updates arrive over one second.
-      XCTAssertEqual(longestLag(outcome), (200 * 8 - 150) / 100 - 1, accuracy: 0.5, keys)
+      let throttledCalls: Double = 200 * 8 - 150
+      XCTAssertEqual(longestLag(outcome), throttledCalls / 100 - 1, accuracy: 0.5, keys)
     }
   }
 

@@ -67,7 +67,8 @@ final class LossRecoveryTests: XCTestCase {
       oneWay: .milliseconds(40), loss: 1_000, gap: .seconds(5), bytes: 1 << 20, count: 4_000)
     let isLate = found.filter { $0 > 41 }
     // 725 segments, each lost once in a thousand.
-    XCTAssertEqual(Double(isLate.count) / 4_000, 1 - pow(0.999, 725), accuracy: 0.03)
+    let expectedShare: Double = 1 - pow(0.999, 725)
+    XCTAssertEqual(Double(isLate.count) / 4_000, expectedShare, accuracy: 0.03)
     XCTAssertEqual(quantile(isLate, 0.5), 120, accuracy: 1)
 
     // An idle connection waits for the retransmission timeout.

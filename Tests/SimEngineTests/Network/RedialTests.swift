@@ -39,6 +39,8 @@ final class RedialTests: XCTestCase {
     let patient = Redial(attempt: .seconds(11), patience: .seconds(5))
     let longer = (0..<11_000).map { delay(5 + Double($0) / 1_000, patient) - 0.15 }
     // Gaps of 1, 2, 4 and again 4 s until the next attempt.
-    XCTAssertEqual(longer.reduce(0, +) / 11_000, (1 + 4 + 16 + 16) / 2.0 / 11, accuracy: 0.01)
+    let squaredGaps: Double = 1 + 4 + 16 + 16
+    let meanWait: Double = longer.reduce(0, +) / 11_000
+    XCTAssertEqual(meanWait, squaredGaps / 2 / 11, accuracy: 0.01)
   }
 }

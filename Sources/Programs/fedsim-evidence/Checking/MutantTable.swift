@@ -43,9 +43,10 @@ struct MutantTable {
       mutants.filter { !$0.isOfHarness }.map { Plant($0) } + federations.compactMap { Plant($0) }
     let (cache, shard) = (context.cache, context.cache.shard ?? .whole)
     // A mutant's first campaign takes longest, so shards are dealt the first campaigns first.
-    let tasks = plants.indices.flatMap { plant in (0..<campaigns).map { (plant: plant, offset: $0) }
+    let allTasks: [(plant: Int, offset: Int)] = plants.indices.flatMap { plant in
+      (0..<campaigns).map { (plant, $0) }
     }
-    .filter { shard.owns($0.offset * plants.count + $0.plant) }
+    let tasks = allTasks.filter { shard.owns($0.offset * plants.count + $0.plant) }
     let pool = WorkerPool(count: tasks.count) { number throws(SimulatorBug) -> Hunt? in
       try keptHunt(plants[tasks[number].plant], offset: tasks[number].offset, in: cache)
     }
@@ -58,7 +59,8 @@ struct MutantTable {
     try context.stopIfShard()
     let harness = isInterrupted ? [] : try harnessMutants.verdicts(ofHarness, in: context)
     let rows = plants.enumerated().compactMap { place, plant -> MutantRow? in
-      let own = hunts[place * campaigns..<(place + 1) * campaigns].compactMap(\.self)
+      let first: Int = place * campaigns
+      let own: [Hunt] = hunts[first..<first + campaigns].compactMap(\.self)
       return own.isEmpty ? nil : MutantRow(plant: plant, hunts: own)
     }
     let found = rows.count(where: \.isFound) + harness.count(where: \.isCaught)

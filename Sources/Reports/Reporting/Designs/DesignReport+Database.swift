@@ -67,12 +67,11 @@ extension DesignReport {
 
   /// Why a design fails the limit on the data loss, if its database cannot be synchronous.
   var synchronyAdvice: [String] {
-    let kinds = designs.filter { $0.failures(request.limits).contains { $0.row == .dataLoss } }
-      .flatMap {
-        zip(request.application.services, $0.design.sizing.storage).filter {
-          $1?.cannotBeSynchronous == true
-        }.map(\.0.replication)
-      }
+    let failing = designs.filter { $0.failures(request.limits).contains { $0.row == .dataLoss } }
+    let kinds = failing.flatMap { design in
+      let databases = zip(request.application.services, design.design.sizing.storage)
+      return databases.filter { $1?.cannotBeSynchronous == true }.map(\.0.replication)
+    }
     guard !kinds.isEmpty else { return [] }
     let limit =
       kinds.contains(.managed)

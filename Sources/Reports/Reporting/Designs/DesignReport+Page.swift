@@ -137,9 +137,10 @@ extension DesignReport {
     let shown = designs.filter { own in (featured + named).contains { $0.kind == own.kind } }
     let times = shown.map { worstDowntime(of: $0)?.figure.value }
     let costStep = Self.roundStep(for: shown.map(\.cost.total).max() ?? 0, count: 3)
-    let timeStep =
-      [5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200].map { Int64($0) * 1_000_000_000 }
-      .first { $0 * 4 >= times.compactMap(\.self).max() ?? 0 } ?? 10_800_000_000_000
+    let longest: Int64 = times.compactMap(\.self).max() ?? 0
+    let roundSeconds: [Int64] = [5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200]
+    let roundTimes = roundSeconds.map { $0 * 1_000_000_000 }
+    let timeStep: Int64 = roundTimes.first { $0 * 4 >= longest } ?? 10_800_000_000_000
     var points: [LineChart.Point] = []
     for (design, time) in zip(shown, times) {
       var point = LineChart.Point(
@@ -160,12 +161,14 @@ extension DesignReport {
       return AxisTick(
         Double(count) / 5, timeStep < 60_000_000_000 ? "\(seconds) s" : "\(seconds / 60) min")
     }
+    let costTicks = (0...3).map { count -> AxisTick in
+      let label = count == 0 ? "$0" : PlainNumber.dollars(costStep * Int64(count))
+      return AxisTick(Double(count) / 3.4, label)
+    }
     return LineChart(
       title: "The longest downtime of users in any trial. A filled dot is known to meet the "
         + "requirements.",
-      xTicks: (0...3).map {
-        AxisTick(Double($0) / 3.4, $0 == 0 ? "$0" : PlainNumber.dollars(costStep * Int64($0)))
-      },
+      xTicks: costTicks,
       yTicks: [AxisTick(0, "0")] + timeTicks + [AxisTick(1, "endless")],
       curves: [
         .init(name: BadgedName("", style: .series(0)), points: points.flatMap { [$0, nil] })

@@ -82,9 +82,11 @@ extension DesignReport {
     let design = designs[0].design
     guard !design.kind.usesTodaysMachines else { return [] }
     let spans = design.workers.count > 1
-    let routings = designs[0].trials[0].trial.plan.services.map(\.routing).distinct.filter {
-      request.routing == nil
-        && ($0 == .zone || $0 == .region && spans && !design.kind.hasSeveralClusters)
+    let isOneClusterOverRegions = spans && !design.kind.hasSeveralClusters
+    let used = designs[0].trials[0].trial.plan.services.map(\.routing).distinct
+    let routings = used.filter { routing in
+      guard request.routing == nil else { return false }
+      return routing == .zone || routing == .region && isOneClusterOverRegions
     }
     let addsDNS = spans && request.application.usesTunedDNS
     let settings =

@@ -115,7 +115,12 @@ private enum Zlib {
       low = (low + UInt32(byte)) % 65_521
       high = (high + low) % 65_521
     }
-    return stream + [high, low].flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
+    var checksum: [UInt8] = []
+    for half in [high, low] {
+      checksum.append(UInt8(half >> 8))
+      checksum.append(UInt8(half & 0xFF))
+    }
+    return stream + checksum
   }
 }
 

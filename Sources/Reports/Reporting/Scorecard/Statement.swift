@@ -170,9 +170,12 @@ struct Statement {
 
   /// Returns whether two outages differ by less than a fifth in their length and in their share.
   private func isAlike(_ one: CallOutage, _ other: CallOutage) -> Bool {
-    [(one.downtime.value, other.downtime.value), (one.share, other.share)].allSatisfy {
-      min($0 ?? 0, $1 ?? 0) >= max($0 ?? 0, $1 ?? 0) / 5 * 4
-    } && one.downtime.isUnrecovered == other.downtime.isUnrecovered
+    func areClose(_ first: Int64?, _ second: Int64?) -> Bool {
+      let (a, b) = (first ?? 0, second ?? 0)
+      return min(a, b) >= max(a, b) / 5 * 4
+    }
+    return areClose(one.downtime.value, other.downtime.value) && areClose(one.share, other.share)
+      && one.downtime.isUnrecovered == other.downtime.isUnrecovered
   }
 
   private func hasSameUsers(_ one: CallOutage, _ other: CallOutage) -> Bool {

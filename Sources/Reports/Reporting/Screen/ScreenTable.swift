@@ -192,8 +192,9 @@ struct ScreenTable {
   /// which have a label, a value, a limit and a verdict.
   func blocks(count: Int, without omitted: ScoreRow?, expectations: [[Span]]) -> [ReportBlock] {
     let order = [nil] + ScoreRow.allCases
-    let shown = order.flatMap { row in rows.prefix(count).filter { $0.source == row } }
-      .filter { omitted == nil || $0.source != omitted }.map { [Span($0.label)] + $0.cells }
+    let chosen = rows.prefix(count).filter { omitted == nil || $0.source != omitted }
+    let ordered = order.flatMap { source in chosen.filter { $0.source == source } }
+    let shown: [[Span]] = ordered.map { [Span($0.label)] + $0.cells }
     var (divided, whole) = (ReportTable(title), ReportTable())
     (divided.hasRule, whole.hasRule) = (false, false)
     divided.columns += columns.enumerated().map {
@@ -203,9 +204,9 @@ struct ScreenTable {
     whole.add(.number("measured", gap: 2))
     if !expectations.isEmpty { whole.columns += [.text("expected", gap: 3), .text("", gap: 2)] }
     let blanks = whole.columns.dropFirst(2).map { _ in Span("") }
-    whole.rows =
-      shown.filter { row in row.count == 2 && !expectations.contains { $0[0].text == row[0].text } }
-      .map { $0 + blanks } + expectations
+    let expectedLabels: [String] = expectations.map { $0[0].text }
+    let withoutExpectation = shown.filter { $0.count == 2 && !expectedLabels.contains($0[0].text) }
+    whole.rows = withoutExpectation.map { $0 + blanks } + expectations
     return [divided, whole].filter { !$0.rows.isEmpty }.map { .table($0) }
   }
 }

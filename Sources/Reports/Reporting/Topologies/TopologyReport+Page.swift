@@ -48,7 +48,8 @@ extension TopologyReport {
 
   /// Bar charts of each layout's latencies, downtime and data loss.
   var tradeOffChart: [ReportBlock] {
-    let slowest = layouts.flatMap { $0.writes + $0.reads }.compactMap(\.self).max() ?? 0
+    let latencies: [Int64?] = layouts.flatMap { $0.writes + $0.reads }
+    let slowest: Int64 = latencies.compactMap(\.self).max() ?? 0
     func bar(_ times: ClosedRange<Int64>?, of scale: Int64, unbounded: String) -> BarTable.Bar {
       guard let times else { return .init(text: "✗ \(unbounded)", range: nil) }
       let shares = [times.lowerBound, times.upperBound].map { Double($0) / Double(max(1, scale)) }

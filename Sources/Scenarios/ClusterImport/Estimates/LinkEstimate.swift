@@ -63,8 +63,11 @@ extension LinkEstimate {
         Double(RegionCatalogue.builtIn.roundTrip(from: a, to: $0).duration.nanoseconds) / 1e9
       }
     }
-    let agrees = measured.map {
-      ($0.range.lowerBound * 0.85 - 0.000_5...$0.range.upperBound * 1.1).contains(published ?? -1)
+    let agrees: Bool? = measured.map { estimate in
+      guard let published else { return false }
+      let lowest: Double = estimate.range.lowerBound * 0.85 - 0.000_5
+      let highest: Double = estimate.range.upperBound * 1.1
+      return lowest <= published && published <= highest
     }
     if let published, agrees ?? (pair.0 != pair.1) {
       self.init(

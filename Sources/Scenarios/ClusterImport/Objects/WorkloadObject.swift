@@ -94,12 +94,16 @@ struct WorkloadObject {
       }
     }
     let terms = spec?["affinity"]?["nodeAffinity"]?[required]?["nodeSelectorTerms"]?.elements ?? []
-    let selectors = (spec?["nodeSelector"]?.members ?? []).map { ($0.key, true, [$0.value]) }
-    let expressions = terms.flatMap { $0["matchExpressions"]?.elements ?? [] }.map {
-      ($0["key"]?.text ?? "", $0["operator"]?.text == "In", $0["values"]?.elements ?? [])
+    var selectors: [(key: String, isIn: Bool, values: [JSONNode])] = []
+    for label in spec?["nodeSelector"]?.members ?? [] {
+      selectors.append((label.key, true, [label.value]))
     }
-    for (key, isIn, values) in selectors + expressions
-    where !key.hasSuffix("/os") && !key.hasSuffix("/arch") {
+    for expression in terms.flatMap({ $0["matchExpressions"]?.elements ?? [] }) {
+      let key = expression["key"]?.text ?? ""
+      let isIn = expression["operator"]?.text == "In"
+      selectors.append((key, isIn, expression["values"]?.elements ?? []))
+    }
+    for (key, isIn, values) in selectors where !key.hasSuffix("/os") && !key.hasSuffix("/arch") {
       if key.hasSuffix("kubernetes.io/region"), isIn {
         regions += values.compactMap(\.text)
       } else {

@@ -65,12 +65,15 @@ enum WorkloadRole {
     let isClient =
       name.contains(where: Self.clients.contains) && !StoreKind.isNamed(by: name.last ?? "")
     // A tool's name comes first, whereas an application may mention one, as "orders-with-jaeger".
-    let isTool =
-      [name, program].contains { words in
-        words.first.map(Self.tools.contains) == true
-          && !words.contains(where: ["api", "service", "app"].contains)
-          || words.last == "exporter"
-      } || ["otel-collector", "opentelemetry-collector"].contains { id.name.contains($0) }
+    func namesTool(_ words: [String]) -> Bool {
+      if words.last == "exporter" { return true }
+      guard let first = words.first, Self.tools.contains(first) else { return false }
+      return !words.contains(where: ["api", "service", "app"].contains)
+    }
+    let isCollector = ["otel-collector", "opentelemetry-collector"].contains {
+      id.name.contains($0)
+    }
+    let isTool = namesTool(name) || namesTool(program) || isCollector
     let isGenerator =
       hasAny(Self.generators) || name == ["load"]
       || Self.generatorNames.contains { id.name.contains($0) }

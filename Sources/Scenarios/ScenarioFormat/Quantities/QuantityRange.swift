@@ -24,7 +24,7 @@ package struct QuantityRange: Hashable, Sendable {
       (self.first, self.last, unit) = (low, high, .number)
       step = low % 1_000_000 == 0 && high % 1_000_000 == 0 ? 1_000_000 : 1
     } else {
-      let found = Self.tables.enumerated().lazy.compactMap { index, table in
+      let found = zip(Self.tables.indices, Self.tables).compactMap { index, table in
         (try? table.reading(first).get()).flatMap { low in
           (try? table.reading(last).get()).map { (index, low, $0) }
         }
@@ -99,10 +99,12 @@ package struct QuantityRange: Hashable, Sendable {
     if first == last { return [first] }
     var points = [first, last]
     for _ in 0..<3 {
-      points =
-        zip(points, points.dropFirst()).flatMap { low, high in
-          [low] + (middle(low, high).map { [$0] } ?? [])
-        } + [last]
+      var refined: [Int64] = []
+      for (low, high) in zip(points, points.dropFirst()) {
+        refined.append(low)
+        if let point = middle(low, high) { refined.append(point) }
+      }
+      points = refined + [last]
     }
     return points
   }

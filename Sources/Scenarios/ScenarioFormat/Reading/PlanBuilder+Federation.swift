@@ -135,11 +135,10 @@ extension PlanBuilder {
     }
     let keys = leading + others.map(\.key).filter { !leading.contains($0) }
     let placement = view.node("placement")
-    let settings =
-      keys.flatMap { view.node($0)?.leaves(at: $0) ?? [] }
-      + ["division", "deletion", "correctDrift", "wave", "soak"].flatMap {
-        placement?[$0]?.leaves(at: $0) ?? []
-      }
+    var settings = keys.flatMap { view.node($0)?.leaves(at: $0) ?? [] }
+    for key in ["division", "deletion", "correctDrift", "wave", "soak"] {
+      settings += placement?[key]?.leaves(at: key) ?? []
+    }
     return settings.map { "\($0.path) \($0.text)" }
   }
 

@@ -56,8 +56,12 @@ struct LessorChecks: Sendable {
 
   /// Returns the shortest TTL, in seconds, that `lease` can have at `index` or later.
   func leastTTL(of lease: Int64, from index: UInt64) -> Int64? {
-    grants.filter { $0.lease == lease && index < $0.indexes.upperBound }
-      .flatMap { [$0.ttl] + $0.checkpoints.map(\.remaining).filter { $0 > 0 } }.min()
+    var candidates: [Int64] = []
+    for grant in grants where grant.lease == lease && index < grant.indexes.upperBound {
+      candidates.append(grant.ttl)
+      candidates += grant.checkpoints.map(\.remaining).filter { $0 > 0 }
+    }
+    return candidates.min()
   }
 
   /// Clears the lessor state of `node`, which has become primary again or is no longer primary.

@@ -98,9 +98,8 @@ struct MemberMap {
 
   /// Returns the arc of a link and its label. Sites that are further apart get a higher arc.
   private func arc(_ link: Link, _ state: LinkState) -> (path: Markup, label: Markup) {
-    let centers = [link.ends.0, link.ends.1].map {
-      (Double($0) + 0.5) / Double(max(1, sites.count))
-    }
+    let siteCount = Double(max(1, sites.count))
+    let centers: [Double] = [link.ends.0, link.ends.1].map { (Double($0) + 0.5) / siteCount }
     let height = maxArcHeight * Double(abs(link.ends.0 - link.ends.1)) / Double(maxLinkLength)
     let (from, to, baseline) = (centers[0] * 1_000, centers[1] * 1_000, maxArcHeight + 16)
     // A quadratic curve rises half as high as its control point.
@@ -108,7 +107,8 @@ struct MemberMap {
       "M\(from.svgNumber) \(baseline.svgNumber)Q\(((from + to) / 2).svgNumber) "
       + "\((baseline - 2 * height).svgNumber) \(to.svgNumber) \(baseline.svgNumber)"
     let style = "stroke-width:\((1 + 3 * link.weight.clampedToUnit).svgNumber)px"
-    let (x, y) = (((centers[0] + centers[1]) / 2).svgPercent, (baseline - height + 4).svgNumber)
+    let middle: Double = (centers[0] + centers[1]) / 2
+    let (x, y) = (middle.svgPercent, (baseline - height + 4).svgNumber)
     let classes = "link \(state.rawValue)"
     return (
       Markup("path", ["class": classes, "style": style, "d": curve]),
