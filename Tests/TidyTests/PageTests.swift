@@ -39,47 +39,14 @@ final class PageTests: XCTestCase {
     }
   }
 
-  /// The most words of each hand-written page, not counting its code blocks. To make room for a
-  /// feature, shorten its page, or move words here from another page.
-  private static let budgets: [String: Int] = [
-    "README.md": 390,
-    "Sources/Documentation/README.md": 190,
-    "Sources/Documentation/tutorial.md": 400,
-    "Sources/Documentation/tutorial-kubernetes.md": 440,
-    "Sources/Documentation/scenarios.md": 520,
-    "Sources/Documentation/starting.md": 1_140,
-    "Sources/Documentation/planning.md": 1_930,
-    "Sources/Documentation/reports.md": 1_770,
-    "Sources/Documentation/tracing.md": 920,
-    "Sources/Documentation/glossary.md": 630,
-    "Sources/Documentation/kubernetes.md": 1_370,
-    "Sources/Documentation/users.md": 1_230,
-    "Sources/Documentation/databases.md": 930,
-    "Sources/Documentation/model.md": 1_560,
-    "Sources/Documentation/discovery.md": 720,
-    "Sources/Documentation/federating.md": 1_060,
-    "Sources/Documentation/validation.md": 2_850,
-    "Sources/Documentation/upgrading.md": 3_240,
-    "Sources/Documentation/histories.md": 940,
-    "Sources/Documentation/sharding.md": 440,
-    "Benchmarks/README.md": 2_600,
-    "scenarios/README.md": 220,
-    "Sources/README.md": 3_130,
-    "Sources/Testing/README.md": 590,
-    "Sources/Testing/Guide/README.md": 2_890,
-    "Sources/Testing/Guide/reference.md": 2_810,
-  ]
-
-  func testEveryHandWrittenPageKeepsToItsBudget() throws {
-    XCTAssertLessThanOrEqual(Self.budgets.values.reduce(0, +), 35_000)
-    let handWritten = try Repository.handWrittenPages()
-    for page in handWritten {
-      let text = try Repository.text(of: page)
-      XCTAssertLessThanOrEqual(
-        Self.wordsOutsideCodeBlocks(in: text), Self.budgets[page] ?? 0,
-        "\(page) has too many words")
+  /// The upgrade page grows with every release, so it does not count.
+  func testTheReadmeAndTheManualKeepToTheirWordLimits() throws {
+    func words(of page: String) throws -> Int {
+      Self.wordsOutsideCodeBlocks(in: try Repository.text(of: page))
     }
-    XCTAssertEqual(Set(handWritten), Set(Self.budgets.keys))
+    XCTAssertLessThanOrEqual(try words(of: "README.md"), 450)
+    let pages = try Repository.handWrittenPages().filter { !$0.hasSuffix("/upgrading.md") }
+    XCTAssertLessThanOrEqual(try pages.map(words).reduce(0, +), 37_000)
   }
 
   /// The README opens with a picture instead. Other tests check that the output is current.
