@@ -98,6 +98,7 @@ final class CompletionTests: XCTestCase {
     _ lines: [(String, String)] = typed, in shell: String, _ preparation: String,
     files: [String] = ["my file.json"]
   ) throws {
+    try requireLinux(for: "the options of util-linux's script")
     _ = try ExternalTool(String(shell.prefix { $0 != " " }))
     let terminal = try ExternalTool("script")
     let program = try ProcessTests.executable().folderName
@@ -114,8 +115,12 @@ final class CompletionTests: XCTestCase {
     }
   }
 
+  private static let bash: String = "bash --norc --noprofile -i"
+  /// The command that the help gives. macOS's bash 3.2 ignores `source <(…)`.
+  private static let bashSetup: String = #"eval "$(fedsim completions bash)""#
+
   func testBashCompletes() throws {
-    try type(in: "bash --norc --noprofile -i", "source <(fedsim completions bash)")
+    try type(in: Self.bash, Self.bashSetup)
   }
 
   func testBashQuotesWhatItCompletes() throws {
@@ -133,7 +138,7 @@ final class CompletionTests: XCTestCase {
       ("fedsim run \"'", "fedsim run \(names[6])"), ("fedsim run '!", "fedsim run \(names[7])"),
       ("fedsim run x --export csv=k", "fedsim run x --export csv=\(names[1])"),
     ]
-    let (bash, preparation) = ("bash --norc --noprofile -i", "source <(fedsim completions bash)")
+    let (bash, preparation) = (Self.bash, Self.bashSetup)
     try type(lines, in: bash, preparation, files: names)
     // The completion begins with the quote that is open.
     for (quote, name) in [("'", names[6]), ("\"", names[7])] {

@@ -37,6 +37,11 @@ final class ProcessTests: XCTestCase {
     XCTAssertEqual(try shell("\"$1\" list >/dev/null").status, 0)
     XCTAssertEqual(try shell("\"$1\" rnu 2>/dev/null").status, 64)
     XCTAssertEqual(try shell("\"$1\" run none.json 2>/dev/null").status, 66)
+  }
+
+  func testAFullDiskEndsTheProcessWith74() throws {
+    try requireLinux(for: "/dev/full")
+    _ = try Self.executable()
     XCTAssertEqual(try shell("\"$1\" list >/dev/full 2>/dev/null").status, 74)
   }
 
@@ -65,6 +70,26 @@ final class ProcessTests: XCTestCase {
       XCTAssertEqual(result.status, 66, result.output)
       XCTAssertTrue(result.output.contains("which is not installed"), result.output)
       XCTAssertFalse(result.output.contains("buil"), result.output)
+    }
+  }
+
+  /// A script stands in for `swift`, and the checkout around the folder lets the build start.
+  func testAProgramInABuildFolderBuildsTheSecondProgramThere() throws {
+    let layouts: [(path: String, options: String)] = [
+      ("arm64-apple-macosx/release", "native -c release"),
+      ("x86_64-unknown-linux-gnu/debug", "native -c debug"),
+      ("out/Products/Release", "swiftbuild -c release"),
+      ("out/Products/Debug-linux", "swiftbuild -c debug"),
+    ]
+    for (path, options) in layouts {
+      try withFolder { folder in
+        let result = try shell(
+          "cd \(folder) && mkdir -p Sources/Programs/fedsim-evidence .build/\(path) "
+            + "&& : >.build/workspace-state.json && cp \"$1\" .build/\(path) "
+            + "&& printf '#!/bin/sh\\necho \"$@\"\\n' >swift && chmod +x swift "
+            + "&& PATH=\(folder) .build/\(path)/fedsim check 2>&1")
+        XCTAssertTrue(result.output.contains("/.build --build-system \(options)\n"), result.output)
+      }
     }
   }
 
@@ -115,6 +140,7 @@ final class ProcessTests: XCTestCase {
   }
 
   func testRunningOutOfMemoryIsNotReportedAsABug() throws {
+    try requireLinux(for: "a limit on virtual memory")
     let result = try Programs.release().run(
       "ulimit -v 1000000; fedsim run builtin:three-regions --jobs 1 --set load.0.timeout=1ms "
         + "--set load.0.arrivals.poisson=1000000000/s")

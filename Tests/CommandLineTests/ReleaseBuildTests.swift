@@ -27,7 +27,7 @@ final class ReleaseBuildTests: XCTestCase {
 
   func testTheInstalledProgramsNeedNoToolchainAndUseEachOther() throws {
     let programs = try Programs.release()
-    guard !FileManager.default.fileExists(atPath: "\(programs.folder)/description.json") else {
+    guard FileManager.default.fileExists(atPath: "\(programs.folder)/../share/man") else {
       throw missing("this test needs the programs of .ci/install, and not a build folder")
     }
     try withFolder { folder in

@@ -1,4 +1,5 @@
 import ConsensusTesting
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -81,6 +82,14 @@ final class TrapTests: XCTestCase {
       // The caller is a helper and not a test, so the report names its file.
       XCTAssertTrue(example.description.contains("--filter TrapTests"), "\(example)")
       XCTAssertGreaterThan(example.result.trace.count, 10)
+    }
+
+    /// This is a long test, because a sandbox may deny every way to redirect one thread's output.
+    func testTheReportOfATrapQuotesTheRuntime() throws {
+      try LongRun.require()
+      let error = try error(.init(trapsAtIndex: true)) { $0.shrinkLimit = 0 }
+      let example = try XCTUnwrap(error as? Counterexample, "\(error)")
+      XCTAssertTrue(example.finding.message.contains("Index out of range"), "\(example)")
     }
   #endif
 

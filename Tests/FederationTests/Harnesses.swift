@@ -29,8 +29,8 @@ func smallCatalogue(count: Int) -> (catalogue: ObjectCatalogue, own: [KeyID], ot
   return (catalogue, own, other)
 }
 
-/// A version of an object of cluster 0, of 100 bytes.
-func version(_ counter: UInt64) -> Value {
+/// Returns the stored value of a version of an object of cluster 0, which has 100 bytes.
+func stored(version counter: UInt64) -> Value {
   Value(ObjectVersion(origin: ClusterID(0), counter: counter), sizeInBytes: 100)
 }
 

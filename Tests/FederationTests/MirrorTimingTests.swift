@@ -66,7 +66,7 @@ final class MirrorTimingTests: XCTestCase {
     var settings = PeerWatchSettings()
     settings.actAsInformers()
     var harness = MirrorHarness(settings)
-    harness.beginWatch([(harness.own[0], version(1))], revision: 5)
+    harness.beginWatch([(harness.own[0], stored(version: 1))], revision: 5)
     harness.receive(.closed(harness.stream, .refused))
     harness.runTimers(until: .seconds(3))
     XCTAssertEqual(harness.observed.count { $0 == .listing(.silent) }, 0, "refused")
@@ -74,7 +74,7 @@ final class MirrorTimingTests: XCTestCase {
     harness.runTimers(until: .seconds(60))
     XCTAssertEqual(harness.observed.count { $0 == .listing(.silent) }, 1)
 
-    harness.receivePage([(harness.own[0], version(1))], revision: 5)
+    harness.receivePage([(harness.own[0], stored(version: 1))], revision: 5)
     harness.commitAll()
     harness.start(epoch: 2)
     XCTAssertEqual(harness.observed.last, .listing(.restarted))
@@ -158,7 +158,8 @@ final class MirrorTimingTests: XCTestCase {
     var harness = MirrorHarness(PeerWatchSettings(batchLimit: 1, windowFrames: 2))
     harness.beginWatch([], revision: 1)
     for i in 1...6 as ClosedRange<Int64> {
-      harness.receiveEvents([(i + 1, harness.own[Int(i)], version(1))], after: i, through: i + 1)
+      harness.receiveEvents(
+        [(i + 1, harness.own[Int(i)], stored(version: 1))], after: i, through: i + 1)
     }
     func acknowledged() -> Revision? {
       for case .acknowledge(_, let through, _) in harness.sent.reversed() { return through }
@@ -175,7 +176,7 @@ final class MirrorTimingTests: XCTestCase {
     harness.beginWatch([], revision: 1)
     XCTAssertEqual(harness.mirror.reflectsAsOf, .zero)
     harness.runTimers(until: .seconds(5))
-    harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
+    harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
     XCTAssertEqual(harness.mirror.reflectsAsOf, .zero, "before the commit")
     harness.commitAll()
     XCTAssertEqual(harness.mirror.reflectsAsOf, .seconds(5))

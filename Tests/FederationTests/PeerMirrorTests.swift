@@ -16,7 +16,7 @@ final class PeerMirrorTests: XCTestCase {
     XCTAssertEqual(
       harness.sent,
       [.open(.attempt(1), OpenRequest(start: .list, isNewConnection: true))])
-    harness.receivePage([(harness.own[0], version(1))], revision: 9)
+    harness.receivePage([(harness.own[0], stored(version: 1))], revision: 9)
     XCTAssertEqual(harness.commits.count, 1)
     harness.commitNext()
     XCTAssertEqual(harness.cursor, .listing(Revision(9)), "until all of the list is in")
@@ -39,14 +39,14 @@ final class PeerMirrorTests: XCTestCase {
 
   func testCopiesAndCursorShareATransactionAndFramesGather() {
     var harness = MirrorHarness()
-    harness.beginWatch([(harness.own[0], version(1))], revision: 9)
+    harness.beginWatch([(harness.own[0], stored(version: 1))], revision: 9)
     harness.receiveEvents(
-      [(10, harness.own[0], nil), (11, harness.own[1], version(2))], after: 9, through: 12)
+      [(10, harness.own[0], nil), (11, harness.own[1], stored(version: 2))], after: 9, through: 12)
     XCTAssertEqual(
       harness.commits.map(\.mutations),
       [
         [
-          .delete(harness.own[0]), .put(harness.own[1], version(2)),
+          .delete(harness.own[0]), .put(harness.own[1], stored(version: 2)),
           .compareAndSwap(
             harness.cursorKey, expected: harness.store.record(of: harness.cursorKey)!.modRevision,
             MirrorCursor.watching(Revision(12)).value),
@@ -58,31 +58,32 @@ final class PeerMirrorTests: XCTestCase {
     // What arrives during a commit goes together in the next one; of each key, the last change.
     harness = MirrorHarness()
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
-    harness.receiveEvents([(3, harness.own[0], version(2))], after: 2, through: 3)
+    harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
+    harness.receiveEvents([(3, harness.own[0], stored(version: 2))], after: 2, through: 3)
     harness.receiveEvents(
-      [(4, harness.own[1], version(1)), (4, harness.own[2], version(1))], after: 3, through: 4)
-    harness.receiveEvents([(5, harness.own[0], version(3))], after: 4, through: 5)
+      [(4, harness.own[1], stored(version: 1)), (4, harness.own[2], stored(version: 1))], after: 3,
+      through: 4)
+    harness.receiveEvents([(5, harness.own[0], stored(version: 3))], after: 4, through: 5)
     XCTAssertEqual(harness.commits.count, 1)
     harness.commitNext()
     XCTAssertEqual(harness.commits.count, 1)
     XCTAssertEqual(
       harness.commits[0].mutations.dropLast(),
       [
-        .put(harness.own[1], version(1)), .put(harness.own[2], version(1)),
-        .put(harness.own[0], version(3)),
+        .put(harness.own[1], stored(version: 1)), .put(harness.own[2], stored(version: 1)),
+        .put(harness.own[0], stored(version: 3)),
       ])
   }
 
   func testReorderedRepeatedAndForeignFramesDoNoHarm() {
     var harness = MirrorHarness()
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(3, harness.own[0], version(2))], after: 2, through: 3)
+    harness.receiveEvents([(3, harness.own[0], stored(version: 2))], after: 2, through: 3)
     XCTAssertTrue(harness.commits.isEmpty)
     XCTAssertEqual(
       harness.sent.last, .acknowledge(harness.stream, through: Revision(1), hasGap: true))
     for _ in 0..<2 {
-      harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
+      harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
       XCTAssertEqual(
         harness.sent.last, .acknowledge(harness.stream, through: Revision(3), hasGap: false))
     }
@@ -96,7 +97,7 @@ final class PeerMirrorTests: XCTestCase {
     let before = harness.sent.count
     let frame = EventFrame(
       after: Revision(1), through: Revision(2), asOf: nil,
-      events: [WatchEvent(revision: Revision(2), key: harness.own[0], value: version(1))])
+      events: [WatchEvent(revision: Revision(2), key: harness.own[0], value: stored(version: 1))])
     for stream in [StreamID.attempt(1), .attempt(3), .attempt(2, epoch: 2)] {
       for message in [
         FederationMessage.events(stream, frame), .gone(stream, compacted: Revision(9)),
@@ -115,7 +116,7 @@ final class PeerMirrorTests: XCTestCase {
       var harness = MirrorHarness(keys: 300)
       harness.beginWatch([], revision: 1)
       harness.receiveEvents(
-        harness.own.prefix(operations).map { (2, $0, version(1)) }, after: 1, through: 2)
+        harness.own.prefix(operations).map { (2, $0, stored(version: 1)) }, after: 1, through: 2)
       var found: [Int] = []
       while !harness.commits.isEmpty {
         XCTAssertEqual(harness.cursor.reflected, Revision(1), "\(operations)")
@@ -134,9 +135,9 @@ final class PeerMirrorTests: XCTestCase {
     // After a listing, copies of the origin that the list lacks are swept; others' are not.
     var harness = MirrorHarness(PeerWatchSettings(batchLimit: 2))
     let (own, other) = (harness.own, harness.other)
-    _ = harness.store.apply((own + other).map { .put($0, version(1)) })
+    _ = harness.store.apply((own + other).map { .put($0, stored(version: 1)) })
     harness.start()
-    harness.receivePage([(own[2], version(2)), (own[4], version(1))], revision: 20)
+    harness.receivePage([(own[2], stored(version: 2)), (own[4], stored(version: 1))], revision: 20)
     harness.commitAll()
     XCTAssertEqual(own.filter { harness.store.record(of: $0) != nil }, [own[2], own[4]])
     XCTAssertTrue(other.allSatisfy { harness.store.record(of: $0) != nil })
@@ -147,7 +148,7 @@ final class PeerMirrorTests: XCTestCase {
     // A local member that does not know the listing's first transaction may not know all copies.
     harness = MirrorHarness()
     let lagging = harness.store
-    _ = harness.store.apply([.put(harness.own[3], version(1))])
+    _ = harness.store.apply([.put(harness.own[3], stored(version: 1))])
     harness.start()
     harness.receivePage([], revision: 20)
     let first = harness.commits.removeFirst()
@@ -164,14 +165,14 @@ final class PeerMirrorTests: XCTestCase {
   func testAnOldListIsRefused() {
     // A list older than the copies is refused.
     var harness = MirrorHarness()
-    harness.beginWatch([(harness.own[0], version(5))], revision: 50)
+    harness.beginWatch([(harness.own[0], stored(version: 5))], revision: 50)
     harness.receive(.gone(harness.stream, compacted: Revision(60)))
     harness.receivePage([], revision: 49)
     XCTAssertTrue(harness.commits.isEmpty)
     XCTAssertTrue(
       harness.observed.contains(.oldListRefused(revision: Revision(49), floor: Revision(50))))
     harness.runTimers(until: harness.now + .seconds(3))
-    harness.receivePage([(harness.own[0], version(6))], revision: 50)
+    harness.receivePage([(harness.own[0], stored(version: 6))], revision: 50)
     harness.commitAll()
     XCTAssertEqual(copy(harness, harness.own[0]), 6)
 
@@ -179,11 +180,11 @@ final class PeerMirrorTests: XCTestCase {
     // page must be refused, though the cursor does not show it yet.
     harness = MirrorHarness(PeerWatchSettings(batchLimit: 1))
     harness.start()
-    harness.receivePage([(harness.own[0], version(8))], revision: 80, isLast: false)
+    harness.receivePage([(harness.own[0], stored(version: 8))], revision: 80, isLast: false)
     XCTAssertEqual(harness.commits.count, 1)
     harness.receive(.closed(harness.stream, .unknownStream))
     harness.runTimers(until: harness.now + .seconds(3))
-    harness.receivePage([(harness.own[0], version(7))], revision: 70)
+    harness.receivePage([(harness.own[0], stored(version: 7))], revision: 70)
     harness.commitAll()
     XCTAssertEqual(copy(harness, harness.own[0]), 8)
     XCTAssertEqual(harness.cursor, .listing(Revision(80)))
@@ -195,10 +196,10 @@ final class PeerMirrorTests: XCTestCase {
     // Half a list is in when the process dies. Some copies are newer than the old cursor, so it
     // must list again, and not from a member that lags behind what they show.
     var harness = MirrorHarness(PeerWatchSettings(batchLimit: 1))
-    harness.beginWatch([(harness.own[0], version(1))], revision: 10)
+    harness.beginWatch([(harness.own[0], stored(version: 1))], revision: 10)
     harness.receive(.gone(harness.stream, compacted: Revision(60)))
     harness.receivePage(
-      [(harness.own[0], version(8)), (harness.own[1], version(8))], revision: 80)
+      [(harness.own[0], stored(version: 8)), (harness.own[1], stored(version: 8))], revision: 80)
     harness.commitNext()
     XCTAssertEqual(harness.cursor, .listing(Revision(80)))
     harness.commits.removeAll()
@@ -206,10 +207,10 @@ final class PeerMirrorTests: XCTestCase {
     XCTAssertEqual(
       harness.sent.last,
       .open(.attempt(1, epoch: 2), OpenRequest(start: .list, isNewConnection: true)))
-    harness.receivePage([(harness.own[0], version(7))], revision: 70)
+    harness.receivePage([(harness.own[0], stored(version: 7))], revision: 70)
     XCTAssertTrue(harness.commits.isEmpty, "70 is before what a copy shows")
     harness.runTimers(until: harness.now + .seconds(3))
-    harness.receivePage([(harness.own[1], version(9))], revision: 90)
+    harness.receivePage([(harness.own[1], stored(version: 9))], revision: 90)
     harness.commitAll()
     XCTAssertEqual(harness.cursor, .listed(Revision(90)))
     XCTAssertNil(copy(harness, harness.own[0]))
@@ -218,12 +219,14 @@ final class PeerMirrorTests: XCTestCase {
     // torn from its beginning.
     harness = MirrorHarness(PeerWatchSettings(batchLimit: 2))
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents(harness.own.prefix(5).map { (2, $0, version(1)) }, after: 1, through: 2)
+    harness.receiveEvents(
+      harness.own.prefix(5).map { (2, $0, stored(version: 1)) }, after: 1, through: 2)
     harness.commitNext()
     harness.receive(.gone(harness.stream, compacted: Revision(3)))
-    harness.receivePage(harness.own.prefix(5).map { ($0, version(1)) }, revision: 3)
+    harness.receivePage(harness.own.prefix(5).map { ($0, stored(version: 1)) }, revision: 3)
     harness.commitAll()
-    harness.receiveEvents(harness.own.prefix(5).map { (4, $0, version(2)) }, after: 3, through: 4)
+    harness.receiveEvents(
+      harness.own.prefix(5).map { (4, $0, stored(version: 2)) }, after: 3, through: 4)
     harness.commitAll()
     XCTAssertEqual(harness.own.prefix(5).map { copy(harness, $0) }, [2, 2, 2, 2, 2])
   }
@@ -234,7 +237,7 @@ final class PeerMirrorTests: XCTestCase {
     for surfacesFirst in [true, false] {
       var harness = MirrorHarness()
       harness.beginWatch([], revision: 1)
-      harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
+      harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
       let lost = harness.commits.removeFirst()
       harness.step(.outcomeUnknown(lost.token))
       XCTAssertTrue(harness.commits.isEmpty, "it waits before the second try")
@@ -242,7 +245,7 @@ final class PeerMirrorTests: XCTestCase {
       XCTAssertEqual(harness.commits.first?.mutations, lost.mutations)
       if surfacesFirst { XCTAssertTrue(harness.store.apply(lost.mutations).succeeded) }
       harness.commitAll()
-      harness.receiveEvents([(3, harness.own[0], version(2))], after: 2, through: 3)
+      harness.receiveEvents([(3, harness.own[0], stored(version: 2))], after: 2, through: 3)
       harness.commitAll()
       if !surfacesFirst { XCTAssertFalse(harness.store.apply(lost.mutations).succeeded) }
       XCTAssertEqual(copy(harness, harness.own[0]), 2)
@@ -258,7 +261,7 @@ final class PeerMirrorTests: XCTestCase {
     settings.copyRetry = .linkerd
     var harness = MirrorHarness(settings)
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
+    harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
     for wait: Int64 in [5, 10, 20] {
       harness.step(.outcomeUnknown(harness.commits.removeFirst().token))
       harness.runTimers(until: harness.now + .milliseconds(wait - 1))
@@ -269,7 +272,7 @@ final class PeerMirrorTests: XCTestCase {
     harness.step(.outcomeUnknown(harness.commits.removeFirst().token))
     harness.runTimers(until: harness.now + .seconds(20))
     XCTAssertTrue(harness.commits.isEmpty)
-    harness.receiveEvents([(3, harness.own[1], version(1))], after: 2, through: 3)
+    harness.receiveEvents([(3, harness.own[1], stored(version: 1))], after: 2, through: 3)
     harness.commitAll()
     XCTAssertNil(copy(harness, harness.own[0]))
     XCTAssertEqual(copy(harness, harness.own[1]), 1)
@@ -279,9 +282,9 @@ final class PeerMirrorTests: XCTestCase {
   func testAFencedMirrorGoesOnFromTheCursorItFinds() {
     var harness = MirrorHarness()
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 2)
+    harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
     _ = harness.store.apply([
-      .put(harness.own[0], version(4)),
+      .put(harness.own[0], stored(version: 4)),
       .put(harness.cursorKey, MirrorCursor.watching(Revision(8)).value),
     ])
     harness.commitNext()
@@ -295,7 +298,7 @@ final class PeerMirrorTests: XCTestCase {
   func testAnExpiredWatchResumesAtItsCursor() {
     var harness = MirrorHarness()
     harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(2, harness.own[0], version(1))], after: 1, through: 5)
+    harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 5)
     harness.commitAll()
     harness.receive(.closed(harness.stream, .expired))
     XCTAssertEqual(

@@ -23,9 +23,9 @@ final class WatchServerTests: XCTestCase {
     // Watch begins after the revision asked for and sends own objects only.
     var harness = ServerHarness()
     let (mine, theirs) = (harness.own[0], harness.other[0])
-    _ = harness.store.apply([.put(mine, version(1))])
-    _ = harness.store.apply([.put(theirs, version(1))])
-    _ = harness.store.apply([.put(mine, version(2)), .put(theirs, version(2))])
+    _ = harness.store.apply([.put(mine, stored(version: 1))])
+    _ = harness.store.apply([.put(theirs, stored(version: 1))])
+    _ = harness.store.apply([.put(mine, stored(version: 2)), .put(theirs, stored(version: 2))])
     let sent = harness.open(.watch(after: Revision(2)))
     XCTAssertEqual(sent.first, .opened(.attempt(1), at: Revision(4)))
     XCTAssertEqual(
@@ -33,7 +33,7 @@ final class WatchServerTests: XCTestCase {
       [
         EventFrame(
           after: Revision(2), through: Revision(4), asOf: .zero,
-          events: [WatchEvent(revision: Revision(4), key: mine, value: version(2))])
+          events: [WatchEvent(revision: Revision(4), key: mine, value: stored(version: 2))])
       ])
 
     // Frames join without gap and hold whole revisions, at most `batchLimit` events or just one.
@@ -42,8 +42,8 @@ final class WatchServerTests: XCTestCase {
       let widths = [1, 2, 2, 3, 5, 1, 1, 1, 1]
       for (i, width) in widths.enumerated() {
         _ = harness.store.apply(
-          harness.own.prefix(width).map { .put($0, version(UInt64(i + 1))) }
-            + [.put(harness.other[0], version(1))])
+          harness.own.prefix(width).map { .put($0, stored(version: UInt64(i + 1))) }
+            + [.put(harness.other[0], stored(version: 1))])
       }
       let sent = frames(harness.open(.watch(after: Revision(1))))
       XCTAssertEqual(sent.map(\.events.count), [3, 2, 3, 5, 3, 1])
@@ -60,7 +60,9 @@ final class WatchServerTests: XCTestCase {
   func testListsHavePagesOfOneRevision() {
     // Pages are of one revision, and can be asked for twice.
     var harness = ServerHarness(PeerWatchSettings(pageSize: 4))
-    for key in harness.own + harness.other { _ = harness.store.apply([.put(key, version(1))]) }
+    for key in harness.own + harness.other {
+      _ = harness.store.apply([.put(key, stored(version: 1))])
+    }
     _ = harness.store.apply([.delete(harness.own[3])])
     let revision = harness.store.revision
     var pages: [ListPage] = []
@@ -68,7 +70,7 @@ final class WatchServerTests: XCTestCase {
       for case .page(_, let page) in messages { pages.append(page) }
     }
     keep(harness.open(.list))
-    _ = harness.store.apply([.put(harness.own[9], version(2))])
+    _ = harness.store.apply([.put(harness.own[9], stored(version: 2))])
     keep(harness.open(.list))
     for index in [1, 1, 2] { keep(harness.step(.message(.nextPage(.attempt(1), index: index)))) }
     XCTAssertEqual(pages.map(\.index), [0, 0, 1, 1, 2])
@@ -76,7 +78,8 @@ final class WatchServerTests: XCTestCase {
     XCTAssertTrue(pages.allSatisfy { $0.revision == revision })
     let keys = [0, 2, 4].flatMap { pages[$0].entries }.map(\.key)
     XCTAssertEqual(keys, harness.own.filter { $0 != harness.own[3] })
-    XCTAssertEqual(pages[4].entries.last?.value, version(1), "the value as of the list's revision")
+    XCTAssertEqual(
+      pages[4].entries.last?.value, stored(version: 1), "the value as of the list's revision")
     XCTAssertEqual(harness.step(.message(.nextPage(.attempt(1), index: 3))), [])
 
     harness = ServerHarness()
@@ -86,7 +89,7 @@ final class WatchServerTests: XCTestCase {
 
   func testCompactedHistoryAndCompactedListAreGone() {
     var harness = ServerHarness(PeerWatchSettings(pageSize: 1))
-    for i in 1...5 { _ = harness.store.apply([.put(harness.own[i], version(1))]) }
+    for i in 1...5 { _ = harness.store.apply([.put(harness.own[i], stored(version: 1))]) }
     harness.store.compact(upTo: Revision(4))
     let gone = FederationMessage.gone(.attempt(1), compacted: Revision(4))
     XCTAssertEqual(harness.open(.watch(after: Revision(3))), [gone])
@@ -94,7 +97,7 @@ final class WatchServerTests: XCTestCase {
       harness.open(.watch(after: Revision(4)), attempt: 2).first,
       .opened(.attempt(2), at: Revision(6)))
     _ = harness.open(.list, attempt: 3)
-    _ = harness.store.apply([.put(harness.own[0], version(1))])
+    _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
     harness.store.compact(upTo: Revision(7))
     XCTAssertEqual(
       harness.step(.message(.nextPage(.attempt(3), index: 1))),
@@ -105,7 +108,7 @@ final class WatchServerTests: XCTestCase {
     // A frame that is not acknowledged goes again after 1, 2, 4, 8, 16 and 16 s, until the silent
     // importer is forgotten.
     var harness = ServerHarness()
-    _ = harness.store.apply([.put(harness.own[0], version(1))])
+    _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
     let first = frames(harness.open(.watch(after: Revision(1))))
     let again = harness.runTimers(until: .seconds(200)).filter { !frames([$0.message]).isEmpty }
     let events = again.filter { $0.message == .events(.attempt(1), first[0]) }
@@ -115,7 +118,7 @@ final class WatchServerTests: XCTestCase {
 
     // Acknowledged frames are not sent again.
     harness = ServerHarness()
-    _ = harness.store.apply([.put(harness.own[0], version(1))])
+    _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
     _ = harness.open(.watch(after: Revision(1)))
     XCTAssertEqual(harness.step(acknowledge(Revision(2)), at: .milliseconds(80)), [])
     XCTAssertTrue(harness.runTimers(until: .seconds(59)).isEmpty)
@@ -125,7 +128,7 @@ final class WatchServerTests: XCTestCase {
     _ = harness.open(.watch(after: Revision(1)))
     var sent: [EventFrame] = []
     for i in 0..<4 {
-      _ = harness.store.apply([.put(harness.own[i], version(1))])
+      _ = harness.store.apply([.put(harness.own[i], stored(version: 1))])
       sent += frames(harness.step(.storeAdvanced))
     }
     XCTAssertEqual(harness.step(acknowledge(Revision(2))), [])
@@ -140,7 +143,7 @@ final class WatchServerTests: XCTestCase {
       _ = harness.open(.watch(after: Revision(1)))
       var sent: [EventFrame] = []
       for i in 0..<4 {
-        _ = harness.store.apply([.put(harness.own[i], version(1))])
+        _ = harness.store.apply([.put(harness.own[i], stored(version: 1))])
         sent += frames(harness.step(.storeAdvanced))
       }
       XCTAssertEqual(frames(harness.runTimers(until: .seconds(1)).map(\.message)), [sent[0]])
@@ -155,7 +158,7 @@ final class WatchServerTests: XCTestCase {
     _ = harness.open(.watch(after: Revision(1)))
     var sent: [EventFrame] = []
     for i in 0..<6 {
-      _ = harness.store.apply([.put(harness.own[i], version(1))])
+      _ = harness.store.apply([.put(harness.own[i], stored(version: 1))])
       sent += frames(harness.step(.storeAdvanced))
     }
     XCTAssertEqual(sent.map(\.through), [Revision(2), Revision(3)])
@@ -167,14 +170,14 @@ final class WatchServerTests: XCTestCase {
     do {
       var harness = ServerHarness()
       var lagging = harness.store
-      for i in 0..<3 { _ = harness.store.apply([.put(harness.own[i], version(1))]) }
+      for i in 0..<3 { _ = harness.store.apply([.put(harness.own[i], stored(version: 1))]) }
       _ = harness.open(.watch(after: Revision(1)))
       _ = harness.step(acknowledge(Revision(4)))
-      _ = lagging.apply([.put(harness.own[0], version(1))])
+      _ = lagging.apply([.put(harness.own[0], stored(version: 1))])
       swap(&harness.store, &lagging)
       XCTAssertEqual(harness.step(.storeAdvanced), [])
       swap(&harness.store, &lagging)
-      _ = harness.store.apply([.put(harness.own[7], version(1))])
+      _ = harness.store.apply([.put(harness.own[7], stored(version: 1))])
       let sent = frames(harness.step(.storeAdvanced))
       XCTAssertEqual(sent.map(\.after), [Revision(4)])
       XCTAssertEqual(sent.map(\.through), [Revision(5)])
@@ -186,7 +189,7 @@ final class WatchServerTests: XCTestCase {
     // arrive and is sent again, one that moves nothing is a sign of life.
     var harness = ServerHarness()
     _ = harness.open(.watch(after: Revision(1)))
-    _ = harness.store.apply([.put(harness.other[0], version(1))])
+    _ = harness.store.apply([.put(harness.other[0], stored(version: 1))])
     XCTAssertEqual(harness.step(.storeAdvanced), [])
     var sent = harness.runTimers(until: .seconds(62))
     XCTAssertEqual(sent.map(\.at), [.seconds(60), .seconds(61)])
@@ -227,7 +230,7 @@ final class WatchServerTests: XCTestCase {
 
     // A repeated request for the running stream is granted again, and nothing is sent twice.
     harness = ServerHarness()
-    _ = harness.store.apply([.put(harness.own[0], version(1))])
+    _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
     XCTAssertEqual(harness.open(.watch(after: Revision(1))).count, 2)
     XCTAssertEqual(
       harness.open(.watch(after: Revision(1))), [.opened(.attempt(1), at: Revision(2))])

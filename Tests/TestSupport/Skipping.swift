@@ -12,6 +12,13 @@ public func missing(_ reason: String, isExpected: Bool = false) -> any Error {
   return isStrict && !isExpected ? UnexpectedSkip(reason: reason) : XCTSkip(reason)
 }
 
+/// Skips the test on systems other than Linux, which lack `feature`.
+public func requireLinux(for feature: String) throws {
+  #if !os(Linux)
+    throw missing("this test needs Linux for \(feature)", isExpected: true)
+  #endif
+}
+
 /// Records that the running test is skipped or shortened, so that CI runs its long form too.
 ///
 /// The record is a file in the folder `FEDSIM_DEFERRED`. `swift test --parallel` starts a process

@@ -26,7 +26,7 @@ struct UnsentMessages: Sendable {
 
   /// False if nobody asked for it.
   mutating func remove(_ message: Message) -> Bool {
-    guard let place = (first..<owed.count).first(where: { owed.span[$0].message == message }) else {
+    guard let place = (first..<owed.count).first(where: { owed[$0].message == message }) else {
       return false
     }
     if place == first { first += 1 } else { owed.remove(at: place) }

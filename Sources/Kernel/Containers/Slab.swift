@@ -57,7 +57,14 @@
 
   /// The element of `slot`, in place; nil when the slot is empty.
   @inlinable public subscript(slot: UInt32) -> Element? {
-    @_transparent _read { yield entries.span[Int(slot)].element }
+    @_transparent _read {
+      // `Table` explains this condition.
+      #if os(macOS) && !compiler(>=6.2.1)
+        yield entries[Int(slot)].element
+      #else
+        yield entries.span[Int(slot)].element
+      #endif
+    }
     @_transparent _modify { yield &entries[Int(slot)].element }
   }
 }

@@ -15,7 +15,15 @@ extension Table: RandomAccessCollection {
   @inlinable public var endIndex: Int { elements.count }
 
   @inlinable public subscript(position: Int) -> Element {
-    _read { yield elements.span[position] }
+    // On macOS, a debug program that uses `Span` does not launch if Swift 6.2.0 built it
+    // (swift-package-manager issue 9163). A shared accessor would allocate for each read.
+    _read {
+      #if os(macOS) && !compiler(>=6.2.1)
+        yield elements[position]
+      #else
+        yield elements.span[position]
+      #endif
+    }
     @_transparent _modify { yield &elements[position] }
   }
 }

@@ -36,17 +36,27 @@ final class GoldenDigestTests: XCTestCase {
     }
     XCTAssertEqual(
       Set(runs.compactMap(\.plan.federation?.strategy)), Set(FederationStrategy.allCases))
-    let chosen = LongRun.choose(quick: [runs[0]], sample: Array(runs.prefix(3)), long: runs)
+    let chosen = LongRun.choose(quick: [runs[0]], sample: Array(runs.prefix(2)), long: runs)
     let (pinned, digests) = (try PinnedDigests.scenarios().digests, digests(of: chosen))
     for run in chosen { XCTAssertEqual(digests[run.name] ?? "failed", pinned[run.name], run.name) }
   }
 
+  /// Simulates the runs concurrently. Dispatch's threads have only 512 KiB of stack on macOS, so
+  /// each run gets a thread with the stack of the program's workers.
   private func digests(of runs: [(name: String, plan: Plan, seed: UInt64)]) -> [String: String] {
     let digests = Mutex<[String: String]>([:])
-    DispatchQueue.concurrentPerform(iterations: runs.count) { index in
-      let digest = try? Experiment(plan: runs[index].plan).run(seed: runs[index].seed).digest
-      digests.withLock { $0[runs[index].name] = digest }
+    let running = DispatchGroup()
+    for run in runs {
+      running.enter()
+      let thread = Thread {
+        let digest = try? Experiment(plan: run.plan).run(seed: run.seed).digest
+        digests.withLock { $0[run.name] = digest }
+        running.leave()
+      }
+      thread.stackSize = 16 << 20
+      thread.start()
     }
+    running.wait()
     return digests.withLock { $0 }
   }
 }

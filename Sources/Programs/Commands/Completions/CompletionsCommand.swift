@@ -19,9 +19,9 @@ struct CompletionsCommand: Subcommand {
     note:
       "To install the script, move it to ~/.local/share/bash-completion/completions for bash, a "
       + "folder in $fpath for zsh, or ~/.config/fish/completions for fish. To enable it in the "
-      + "current bash session only, run 'source <(fedsim completions bash)'. The script gets its "
-      + "suggestions from fedsim: for example, 'fedsim completions bash -- run --ch' prints each "
-      + "completion of that line, a tab and a description."
+      + "current bash session only, run 'eval \"$(fedsim completions bash)\"'. The script gets "
+      + "its suggestions from fedsim: for example, 'fedsim completions bash -- run --ch' prints "
+      + "each completion of that line, a tab and a description."
   )
   static let formats: [GlobalOptions.Format] = [.text]
 

@@ -30,24 +30,21 @@ struct SiblingBuild {
   /// Returns the path of the program. In a build folder, first builds it if it is missing or older
   /// than its sources.
   func executable(_ terminal: Terminal) throws(CommandFailure) -> String {
-    if let package, !isCurrent(beside, package) { try build(in: package, terminal) }
+    if let origin = BuildFolder(folder), let package, !isCurrent(beside, package) {
+      try build(in: package, into: origin, terminal)
+    }
     guard let path = existingExecutable() else {
       throw CommandFailure(.noInput, installationAdvice)
     }
     return path
   }
 
-  /// The source folder of the running program; nil unless the program lies in a build folder.
-  ///
-  /// SwiftPM puts products into SCRATCH/TRIPLE/CONFIGURATION, and the scratch folder need not be
-  /// inside the package.
+  /// The source folder of the running program, which need not contain its build folder; nil if it
+  /// is missing or must not be built.
   private var package: String? {
     let files = FileManager.default
     // `swift test` locks the build folder, so a build that a test starts would wait forever.
-    guard ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] != folder,
-      files.fileExists(atPath: "\(folder)/description.json"),
-      files.fileExists(atPath: "\(folder.folderName.folderName)/workspace-state.json")
-    else { return nil }
+    guard ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] != folder else { return nil }
     let source = (0..<5).reduce(#filePath) { path, _ in path.folderName }
     let candidates = sequence(first: folder) { $0.count > 1 ? $0.folderName : nil } + [source]
     return candidates.first { files.fileExists(atPath: "\($0)/Sources/Programs/\(name)") }
@@ -71,13 +68,13 @@ struct SiblingBuild {
   }
 
   /// Runs `swift build` for this build folder, with its output on standard error.
-  private func build(in package: String, _ terminal: Terminal) throws(CommandFailure) {
+  private func build(in package: String, into origin: BuildFolder, _ terminal: Terminal)
+    throws(CommandFailure)
+  {
     let note =
       "note: building \(name) for 'fedsim \(purpose)'; the first build takes several minutes\n"
     _ = terminal.writeError(Array(note.utf8))
-    var words = ["swift", "build", "--package-path", package, "--product", name]
-    words += ["--scratch-path", folder.folderName.folderName]
-    words += ["-c", folder.hasSuffix("/debug") ? "debug" : "release"]
+    let words = ["swift", "build", "--package-path", package, "--product", name] + origin.options
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
     process.arguments = words

@@ -17,10 +17,11 @@ struct Sweep {
   /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
   private var searched: (index: Int, setting: SearchedSetting)? {
     guard reader.rule != nil else { return nil }
-    return variations.enumerated().lazy.compactMap { index, variation in
-      guard case .range(let range) = variation.values else { return nil }
+    for (index, variation) in variations.enumerated() {
+      guard case .range(let range) = variation.values else { continue }
       return (index, SearchedSetting(path: variation.path, requestedRange: range))
-    }.first
+    }
+    return nil
   }
 
   /// The search for a limit while the other dimension has one fixed value.

@@ -115,7 +115,12 @@ struct OperationTable: Sendable {
   subscript(id: OperationID) -> Operation {
     @_transparent _read {
       precondition(contains(id), "the operation has ended")
-      yield operations.span[Int(id.slot)]
+      // `Table` explains this condition.
+      #if os(macOS) && !compiler(>=6.2.1)
+        yield operations[Int(id.slot)]
+      #else
+        yield operations.span[Int(id.slot)]
+      #endif
     }
     @_transparent _modify {
       precondition(contains(id), "the operation has ended")

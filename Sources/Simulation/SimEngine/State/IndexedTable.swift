@@ -43,7 +43,14 @@ public struct IndexedTable<Index: TypedIndex, Element>: Sequence {
   }
 
   @inlinable public subscript(index: Index) -> Element {
-    @_transparent _read { yield elements.span[index.number] }
+    @_transparent _read {
+      // `Table` explains this condition.
+      #if os(macOS) && !compiler(>=6.2.1)
+        yield elements[index.number]
+      #else
+        yield elements.span[index.number]
+      #endif
+    }
     @_transparent _modify { yield &elements[index.number] }
   }
 

@@ -242,7 +242,7 @@ struct RunTimeout: Error {
       let top = unsafe withUnsafePointer(to: &spare) { Int(bitPattern: $0) }
       unsafe exitState.pointee.stack = top - stackSize - Self.reserve..<top
       // Unsharing the file table redirects standard error for this thread only.
-      if let log = unsafe log, unshare(Self.files) == 0 { unsafe dup2(fileno(log), 2) }
+      if let log = unsafe log, Self.unshareFileTable() { unsafe dup2(fileno(log), 2) }
       unsafe pthread_setspecific(Self.key, exitState)
       work()
       pthread_setspecific(Self.key, nil)
@@ -252,8 +252,16 @@ struct RunTimeout: Error {
       unsafe sem_post(exitState.pointee.semaphore)
     }
 
-    /// `CLONE_FILES` of sched.h.
-    private static let files: Int32 = 0x400
+    /// Gives this thread its own copy of the file table, and returns whether that succeeded.
+    ///
+    /// Docker's default seccomp profile denies `unshare`. It allows `close_range`, which can
+    /// unshare the table from Linux 5.9 on, and closes nothing if no descriptor is in its range.
+    private static func unshareFileTable() -> Bool {
+      let (closeRangeCall, closeRangeUnshare, unusedDescriptor) = (436, 2, Int(Int32.max))
+      let cloneFiles: Int32 = 0x400
+      return systemCall(closeRangeCall, unusedDescriptor, unusedDescriptor, closeRangeUnshare) == 0
+        || unshare(cloneFiles) == 0
+    }
 
     func setInterrupted(_ flag: Bool) { unsafe exitState.pointee.isInterrupted = flag }
 
@@ -327,6 +335,8 @@ struct RunTimeout: Error {
   @_silgen_name("sigaltstack")
   private func setSignalStack(_ new: UnsafeRawPointer, _ old: UnsafeRawPointer?) -> Int32
   @_silgen_name("unshare") private func unshare(_ flags: Int32) -> Int32
+  @_silgen_name("syscall")
+  private func systemCall(_ number: Int, _ first: Int, _ second: Int, _ third: Int) -> Int
   @_silgen_name("dladdr") private func dladdr(_ address: Int, _ info: UnsafeMutableRawPointer)
     -> Int32
 #else
