@@ -13,6 +13,9 @@ public enum LongRun {
     }
   }
 
+  /// Whether this is CI's long run, which keeps one small case of each property.
+  public static var isSample: Bool { form == .sample }
+
   /// Skips a test that takes more than about half a second in a debug build, unless this is a long
   /// run.
   public static func require() throws {
@@ -35,6 +38,16 @@ public enum LongRun {
     case .sample: return sample ?? long
     case .full: return long
     }
+  }
+
+  /// Returns `all`, or in CI's sample only every `step`th of them, beginning with the first.
+  public static func sample<Case>(_ all: some Sequence<Case>, every step: Int) -> [Case] {
+    all.enumerated().filter { !isSample || $0.offset.isMultiple(of: step) }.map(\.element)
+  }
+
+  /// Returns `all`, or in CI's sample only the first `count` of them.
+  public static func sample<Case>(_ all: some Sequence<Case>, first count: Int) -> [Case] {
+    Array(all.prefix(isSample ? count : .max))
   }
 
   /// Returns `all` in a long run, and otherwise only the first of them.

@@ -57,7 +57,7 @@ package enum OptionGroup: CaseIterable, Sendable {
     case .execution:
       [
         "--jobs", "--threads", "--fail-fast", "--shrink", "--evaluations", "--states", "--keep",
-        "--shard", "--require-kept",
+        "--shard", "--require-kept", "--quick",
       ]
     case .other: []
     }

@@ -17,6 +17,12 @@ struct PlanCommand: Subcommand {
     "Folder for the generated scenario files. Files that you have edited are not overwritten. "
       + "(default: plan)"
   )
+  static let quick = Flag(
+    "--quick",
+    "Write JSON or CSV after only the trials that the text needs, which can be several times "
+      + "faster. The recommendation is the same, but a design that was tried in part has null "
+      + "instead of true for each requirement."
+  )
 
   static let chart = ValueOption<Bool>(
     "--chart <name>", "With 'why', also print every scorecard, the settings and the assumptions.",
@@ -40,7 +46,8 @@ struct PlanCommand: Subcommand {
     usage: "--users <list> [<options>]",
     count: 0...0,
     options: PlanningOptions.specs + KubernetesPlanningOptions.specs + [
-      chart.spec, save.spec, SimulationOptions.html.spec, seeds.spec, SimulationOptions.jobs.spec,
+      chart.spec, save.spec, SimulationOptions.html.spec, quick.spec, seeds.spec,
+      SimulationOptions.jobs.spec,
     ] + KeepOptions.specs,
     examples: [
       "fedsim plan --users us-east-1,eu-west-1 --nodes 12 --rto 2m --seeds 1",
@@ -54,6 +61,7 @@ struct PlanCommand: Subcommand {
   private let folder: PlanFolder
   private let jobs: Int
   private let isDetailed: Bool
+  private let isQuick: Bool
   private let pagePath: String?
   private let outputs: OutputPlan
   /// The command with the options that decide the plan.
@@ -68,6 +76,7 @@ struct PlanCommand: Subcommand {
       inputs: [options.currentPath, options.matrixPath].compactMap(\.self))
     pagePath = try parsed.last(SimulationOptions.html)
     isDetailed = try parsed.last(Self.chart) ?? false
+    isQuick = parsed.isOn(Self.quick)
     outputs = try OutputPlan(parsed, paths: [pagePath], inputs: folder.inputs)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     let words = parsed.shellWords(
@@ -143,8 +152,8 @@ struct PlanCommand: Subcommand {
         SimulationRuns(planner.possiblePlans, seeds: seeds.seeds), "this shard", after: &done,
         in: context)
     }
-    let ranking = try planner.ranking(
-      finishesAll: [.json, .csv].contains(context.options.format), finishesRival: pagePath != nil)
+    let finishesAll = !isQuick && [.json, .csv].contains(context.options.format)
+    let ranking = try planner.ranking(finishesAll: finishesAll, finishesRival: pagePath != nil)
     let files: [PlanFolder.File] = ranking.designs.flatMap { $0.trials.map(\.trial) + $0.skipped }
       .map {
         ($0.plan.name, $0.plan.document)

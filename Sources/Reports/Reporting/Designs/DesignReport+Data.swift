@@ -25,6 +25,12 @@ extension DesignReport {
     design.kind == ranking.recommended?.kind
   }
 
+  /// Returns whether `design` meets a requirement; nil if it has not failed it so far, but could in
+  /// the runs that were left out.
+  private func decision(on design: DesignAssessment, isMetSoFar: Bool) -> Bool? {
+    isMetSoFar && ranking.unfinished.contains(design.kind) ? nil : isMetSoFar
+  }
+
   /// Returns the median API write and read from `site`; nil if it has no kubectl user.
   private func latencies(of design: DesignAssessment, from site: Site) -> [Int64?] {
     let card = Scorecard(design.trials[0].outcome, region: site.name)
@@ -78,28 +84,30 @@ extension DesignReport {
         "write": .number(times[0]), "read": .number(times[1]),
       ]
     }
+    let survives = decision(on: design, isMetSoFar: !design.staysDown)
+    let meetsAll = decision(on: design, isMetSoFar: design.isViable(request.limits))
     let survival: JSONNode = [
-      "name": "survive", "met": .bool(!design.staysDown), "limit": .null, "value": .null,
+      "name": "survive", "met": .bool(survives), "limit": .null, "value": .null,
     ]
     let limits = request.limits.map { limit -> JSONNode in
       [
         "name": .string(String(limit.option.dropFirst(2))),
-        "met": .bool(design.failures([limit]).isEmpty),
+        "met": .bool(decision(on: design, isMetSoFar: design.failures([limit]).isEmpty)),
         "limit": .number(limit.value),
         "value": .number(design.card[limit.row] == nil ? nil : design.judgedValue(of: limit.row)),
       ]
     }
     let outages = design.trials.filter { $0.trial.kind == .outage }.map { result -> JSONNode in
-      [
+      let recovers = result.card[.callDowntime].map { $0.value != nil } ?? true
+      let verdict: JSONNode = [
         "lost": .string(result.trial.title),
-        "survives": .bool(
-          result.card[.callDowntime].map { $0.value != nil } ?? true),
+        "survives": .bool(decision(on: design, isMetSoFar: recovers)),
       ]
-        + outage(result.trial, result.outcome)
+      return verdict + outage(result.trial, result.outcome)
     }
     let figures: JSONNode = [
       "name": .string(design.kind.rawValue), "title": .string(title(of: design.design)),
-      "recommended": .bool(isRecommended(design)), "survives": .bool(!design.staysDown),
+      "recommended": .bool(isRecommended(design)), "survives": .bool(survives),
       "users": .array(users),
       "writesAtRisk": .number(card[.dataLoss]?.value), "syncLag": .number(card[.lagMedian]?.value),
       "longestSyncLag": .number(card[.lagLongest]?.value),
@@ -109,14 +117,14 @@ extension DesignReport {
       "clusters": .number(groups.count),
     ]
     let verdict: JSONNode = [
-      "meetsRequirements": .bool(design.passes(request.limits)),
+      "meetsRequirements": .bool(meetsAll),
       "requirements": .array(
         [survival] + limits.filter { ["rto", "budget"].contains($0["name"]?.string) }),
       "writeP99": .number(card[.writeTail]?.value), "downtime": .number(card[.callDowntime]?.value),
       "lostUpdates": .null, "outages": .array(outages), "limits": .array(limits),
       "spareNodes": .number(cost.spareNodes), "regions": regions(of: design),
       "topology": .string(design.design.topology.rawValue),
-      "status": .string(standing(of: design).rawValue),
+      "status": .string((meetsAll == nil ? .triedInPart : standing(of: design)).rawValue),
       "complete": .bool(design.isWhole), "seeds": .number(design.seedCount),
       "scorecard": Scorecard.codec.encode(card),
       "trials": .array(
@@ -141,15 +149,17 @@ extension DesignReport {
         (design.staysDown ? ["survive"] : [])
         + design.failures(request.limits).map { String($0.option.dropFirst(2)) }
       let judged = [card[.callDowntime]?.value, card[.writeTail]?.value]
+      let survives = decision(on: design, isMetSoFar: !design.staysDown)
+      let verdicts: [String] = [
+        survives?.description ?? "", failures.joined(separator: " "), "\(isRecommended(design))",
+      ]
       let shared =
         [
           text(card[.dataLoss]?.value), text(design.cost.wanBytes),
           design.cost.total.decimalMillionths, "\(members)",
           csvField(worst.trial.title),
         ]
-        + judged.map(text) + [
-          "\(!design.staysDown)", failures.joined(separator: " "), "\(isRecommended(design))",
-        ]
+        + judged.map(text) + verdicts
       return request.base.users.map { users in
         let times =
           latencies(of: design, from: users.site)

@@ -23,6 +23,11 @@ extension TopologyReport {
 
   private static var time: JSONCodec<Int64?> { .nullable(.unsigned) }
 
+  /// Returns the codec of a verdict on a requirement, which is true if `condition` holds.
+  private static func decision(_ condition: String) -> JSONCodec<Bool?> {
+    .nullable(.boolean).described("Whether \(condition); null if --quick left that undecided.")
+  }
+
   private static var codec: JSONCodec<Self> {
     let fields: [JSONField<Self>] = [
       .constant("format", format),
@@ -47,7 +52,7 @@ extension TopologyReport {
     ]
     let name = "The name of the layout's scenario file, without the extension."
     let survives =
-      "Whether all users, including those in the lost region, are served again during every outage."
+      "all users, including those in the lost region, are served again during every outage"
     let users = "Median latencies before the outage, in nanoseconds."
     let atRisk = "The RPO in nanoseconds; null if all writes since the last backup can be lost."
     let stale =
@@ -56,7 +61,7 @@ extension TopologyReport {
       .computed("name", .string.described(name)) { $0.layout.name },
       .computed("title", .string) { $0.layout.topology.title(for: $0.report.request) },
       .computed("recommended", .boolean) { $0.report.isRecommended($0.layout) },
-      .computed("survives", .boolean.described(survives)) { $0.layout.survives() },
+      .computed("survives", decision(survives)) { $0.layout.survives() },
       .computed("users", .list(.object(user)).described(users)) { report, layout in
         report.request.users.enumerated().map { ($1, layout.writes[$0], layout.reads[$0]) }
       },
@@ -79,13 +84,15 @@ extension TopologyReport {
     let limit = "The required limit, in nanoseconds or millionths of a US dollar."
     let verdict: [JSONField<Assessment.Verdict>] = [
       .computed("name", .enumeration("requirement")) { $0.requirement },
-      .computed("met", .boolean) { $0.isMet },
+      .computed("met", decision("the requirement is met")) { $0.isMet },
       .computed("limit", time.described(limit)) { $0.limit },
       .computed("value", time) { $0.value },
     ]
     let outage: [JSONField<LayoutOutage>] = [
       .computed("lost", .string) { $0.impact.outage.title },
-      .computed("survives", .boolean) { $0.layout.downtime(in: $0.impact) != nil },
+      .computed("survives", decision("the users are served again during this outage")) {
+        $0.layout.downtime(in: $0.impact) != nil
+      },
     ]
     let outages = JSONCodec<[LayoutOutage]>.list(.object(outage + outageFields)).described(
       "The outages that can affect the layout. The first is the same for all layouts; its "
@@ -94,7 +101,9 @@ extension TopologyReport {
     let lostUpdates = JSONCodec<Int64?>.nullable(.unsigned).described(
       "The number of overwritten updates; null in a plan of Kubernetes designs.")
     return [
-      .computed("meetsRequirements", .boolean, .optional) { $0.layout.failures.isEmpty },
+      .computed("meetsRequirements", decision("all requirements are met"), .optional) {
+        $0.layout.failures.isEmpty
+      },
       .computed("requirements", .list(.object(verdict)), .optional) { $0.layout.verdicts },
       .computed("scorecard", Scorecard.codec, .optional) { $0.layout.scorecard },
       .computed("writeP99", time, .optional) { $0.layout.writeP99 },

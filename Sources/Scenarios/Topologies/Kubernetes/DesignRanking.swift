@@ -34,6 +34,9 @@ package struct DesignRanking: Sendable {
   package let designs: [DesignAssessment]
   /// A design that only the assumed promotion fails, with a promotion under which it has passed.
   package internal(set) var passingPromotion: (kind: Design.Kind, time: SimDuration)?
+  /// The designs that could still fail in runs which were left out to save time. It is empty if
+  /// every design was tried until it had passed or failed.
+  package internal(set) var unfinished: [Design.Kind] = []
 
   /// `winner` is a design that has already been chosen, and that stays the first.
   init(_ all: [DesignAssessment], _ request: KubernetesRequest, winner: Design.Kind? = nil) {

@@ -46,6 +46,7 @@ package struct KubernetesPlanner<Failure: Error> {
     while true {
       var ranking = DesignRanking(schedule.assessments, request, winner: first.recommended?.kind)
       ranking.passingPromotion = first.passingPromotion
+      ranking.unfinished = finishesAll ? [] : schedule.unfinishedKinds(seeds: seeds)
       let kinds =
         (finishesAll ? ranking.viable.map(\.kind) : [])
         + [finishesRival ? ranking.rival?.kind : nil].compactMap(\.self)

@@ -81,6 +81,11 @@ struct TrialSchedule: Sendable {
     }
   }
 
+  /// Returns the designs that still lack a trial, a seed or a whole run.
+  func unfinishedKinds(seeds: [UInt64]) -> [Design.Kind] {
+    entries.map(\.design.kind).filter { !remainingSteps(of: [$0], seeds: seeds).isEmpty }
+  }
+
   private func assessment(of entry: Entry) -> DesignAssessment {
     DesignAssessment(
       entry.design,
