@@ -7,30 +7,39 @@ func module(_ name: String) -> String {
   name == "ConsensusTesting" || name.hasPrefix("fedsim") ? name : "Fedsim" + name
 }
 
-/// The settings of every target. A newer compiler may add warnings, so they are errors only in CI.
-/// Even there, the release build is left as it is, so that it can be shared.
+func isSet(_ variable: String) -> Bool { Context.environment[variable] == "1" }
+
+/// The checks that only CI makes, because another compiler may warn or count differently. The
+/// second refuses an expression that is slow to type-check. CI shares the usual release build.
+let strictChecks: [SwiftSetting] = [
+  .treatAllWarnings(as: .error, .when(configuration: .debug)),
+  .unsafeFlags(["-Xfrontend", "-solver-scope-threshold=5000"], .when(configuration: .debug)),
+]
+
+/// The settings of every target.
 let settings: [SwiftSetting] =
-  [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .strictMemorySafety(),
-  ]
-  + (Context.environment["FEDSIM_WARNINGS_AS_ERRORS"] == "1"
-    ? [.treatAllWarnings(as: .error, .when(configuration: .debug))] : [])
+  ["ExistentialAny", "MemberImportVisibility"].map { .enableUpcomingFeature($0) }
+  + [.strictMemorySafety()] + (isSet("FEDSIM_WARNINGS_AS_ERRORS") ? strictChecks : [])
+
+// One job for each module shortens the first debug build, but an edit then rebuilds its module.
+// Only SwiftPM's native build system accepts this, and from Swift 6.4 on that is not the default.
+var debugOptions: [String] = []
+#if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)
+  debugOptions = ["-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
+#endif
 
 // These frontend options shorten the release build of the programs. They are not a stable
 // interface, so only the system and the compiler version that CI runs get them. With one LLVM
 // module per file, shared generic code would be compiled again for every file. Line tables are
 // enough for a backtrace.
+var frontendOptions: [String] = []
 #if os(Linux) && compiler(>=6.3.1) && !compiler(>=6.3.2)
-  let frontendOptions: [String] = ["-enable-single-module-llvm-emission", "-gline-tables-only"]
-#else
-  let frontendOptions: [String] = []
+  frontendOptions = ["-enable-single-module-llvm-emission", "-gline-tables-only"]
 #endif
 
 /// How a target is compiled in a release build.
 enum Build {
-  /// With SwiftPM's defaults. This is required of `ConsensusTesting` and everything that it
+  /// With SwiftPM's defaults, in a debug build too. This is required of `ConsensusTesting` and its
   /// imports, because other packages compile those targets and cannot override their flags.
   case standard
   /// Optimized, for code of the programs that runs for each event or each byte of a large input.
@@ -38,17 +47,17 @@ enum Build {
   /// Without optimization, for code that runs once per command, such as reading files and writing
   /// reports. Optimizing it would take most of the first build and gain nothing.
   case unoptimized
-
-  var flags: [String] {
-    if self == .standard { return [] }
-    return frontendOptions.flatMap { ["-Xfrontend", $0] } + (self == .unoptimized ? ["-Onone"] : [])
-  }
 }
 
 /// Returns the settings of a target that is compiled as `build`.
 @MainActor func settings(for build: Build) -> [SwiftSetting] {
-  settings
-    + (build.flags.isEmpty ? [] : [.unsafeFlags(build.flags, .when(configuration: .release))])
+  guard build != .standard else { return settings }
+  var releaseOptions = frontendOptions.flatMap { ["-Xfrontend", $0] }
+  if build == .unoptimized { releaseOptions.append("-Onone") }
+  return settings + [
+    .unsafeFlags(isSet("FEDSIM_INCREMENTAL") ? [] : debugOptions, .when(configuration: .debug)),
+    .unsafeFlags(releaseOptions, .when(configuration: .release)),
+  ]
 }
 
 /// Declares a library in the folder `layer` of `Sources`. The files in the folders `embeds` become
@@ -81,7 +90,7 @@ let linking: [LinkerSetting] =
 @MainActor func support(_ name: String, needs dependencies: [String]) -> Target {
   .target(
     name: module(name), dependencies: dependencies.map { .target(name: module($0)) },
-    path: "Tests/\(name)", swiftSettings: settings)
+    path: "Tests/\(name)", swiftSettings: settings(for: .optimized))
 }
 
 /// `exclude` names folders of files that tests read by their place in the repository.
@@ -90,7 +99,7 @@ let linking: [LinkerSetting] =
 {
   .testTarget(
     name: name, dependencies: dependencies.map { .target(name: module($0)) }, exclude: exclude,
-    swiftSettings: settings)
+    swiftSettings: settings(for: .optimized))
 }
 
 let package = Package(
@@ -382,3 +391,10 @@ let package = Package(
     tests("TidyTests", needs: ["TestSupport"]),
   ]
 )
+
+// `swift test` builds the whole package, even with a filter. CI runs the tidy tests before that.
+if isSet("FEDSIM_ONLY_TIDY") {
+  let needed = ["TidyTests"] + ["TestSupport", "SimKernel", "Containers"].map(module)
+  package.products = []
+  package.targets.removeAll { !needed.contains($0.name) }
+}

@@ -96,17 +96,30 @@ final class BannedNameTests: XCTestCase {
     }
   }
 
-  /// A new toolchain may rename a private option, and macOS 15 lacks the newest library types.
-  func testNothingUsesPrivateOptionsOrAPIsNewerThanTheDeclaredPlatform() throws {
-    let manifest = try Repository.text(of: "Package.swift")
-    for option in ["-Xllvm", "-disable-", "-gnone"] {
-      XCTAssertFalse(manifest.contains(option), option)
-    }
+  /// A new toolchain may rename a private option, so each option needs a reason to be listed here.
+  func testTheManifestPassesOnlyKnownOptions() throws {
+    let documented = ["-Onone", "-static-stdlib", "-whole-module-optimization", "-num-threads"]
+    // Only the compiler versions that the manifest names get these. The first withdraws SwiftPM's
+    // own `-enable-batch-mode`, which would cause a warning for each whole module.
+    let pinned = [
+      "-disable-batch-mode", "-Xfrontend", "-enable-single-module-llvm-emission",
+      "-gline-tables-only",
+    ]
+    let onlyInCI = ["-solver-scope-threshold=5000"]
+    let options = try Repository.text(of: "Package.swift").matches(of: /"(-[^"]+)"/)
+    XCTAssertEqual(Set(options.map { String($0.output.1) }), Set(documented + pinned + onlyInCI))
+  }
+
+  /// macOS 15 lacks the newest library types, and `Table` explains the condition on `Span`.
+  func testNothingUsesAPIsNewerThanTheDeclaredPlatform() throws {
     for file in try SwiftFile.all() where !file.path.hasPrefix("Tests/TidyTests") {
       let text = try Repository.text(of: file.path)
       for name in ["@_optimize", "InlineArray", "UTF8Span", "utf8Span", "utf8.span"]
       where unsafe strstr(text, name) != nil {
         XCTFail("\(file.path) uses \(name)")
+      }
+      if unsafe strstr(text, ".span[") != nil {
+        XCTAssertTrue(text.contains("#if os(macOS) && !compiler(>=6.2.1)"), file.path)
       }
     }
   }
