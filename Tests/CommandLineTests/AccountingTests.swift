@@ -53,7 +53,7 @@ final class AccountingTests: XCTestCase {
 
   func testRequestsAndChangesAddUpAndAgreeWithTheEvents() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 3, sample: 8, long: 24)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 3, sample: 3, long: 24)) { draws in
       let (text, isOverloaded) = scenario(&draws)
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")

@@ -18,7 +18,7 @@ final class AdviseCommandTests: XCTestCase {
 
   private func run(_ words: [String]) -> Stage {
     let stage = Stage(input: Self.scenario, simulator: .fastest)
-    XCTAssertEqual(stage.run(["run", "-"] + words), .done, stage.complained)
+    XCTAssertEqual(stage.runFastest(["run", "-"] + words), .done, stage.complained)
     return stage
   }
 

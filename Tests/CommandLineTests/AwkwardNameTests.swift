@@ -76,7 +76,7 @@ final class AwkwardNameTests: XCTestCase {
 
   func testRunCompareAndSweep() throws {
     try LongRun.require()
-    try forEverySeed(count: 4) { draws in
+    try forEverySeed(count: LongRun.isSample ? 1 : 4) { draws in
       try withFolder { folder in
         let (regions, group) = (regions(&draws), AwkwardText.name(&draws))
         let name = AwkwardText.fileName(&draws) + ".json"
@@ -110,7 +110,10 @@ final class AwkwardNameTests: XCTestCase {
         let current = "\(folder)/\(AwkwardText.fileName(&draws)).json"
         try write(scenario(regions: regions, group: AwkwardText.name(&draws), &draws), to: current)
         let saved = "\(folder)/\(AwkwardText.fileName(&draws))"
-        let words = ["plan", "--current", current, "--save", saved, "--rate", "3"]
+        let words =
+          ["plan", "--current", current, "--save", saved, "--rate", "3"]
+          + (LongRun.isSample
+            ? ["--survive", "zone", "--client-timeout", "2s", "--outage", "20s"] : [])
         try publish(words, as: "plan", Self.documents, in: folder + "/out")
         try FormatChecker.check(folder + "/out")
         let command = try XCTUnwrap(read(folder + "/out/plan.text").split(separator: "\n").last)

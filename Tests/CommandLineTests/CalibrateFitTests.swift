@@ -36,7 +36,7 @@ final class CalibrateFitTests: XCTestCase {
             "throughput": [{ \(known ?? "") "client_region": "x", "op": "put", "clients": 64,
               "ops_per_s": 320, "p50": 102, "p90": 103, "p99": 104 }] }
           """)
-      XCTAssertEqual(stage.run("calibrate", "-"), expected, stage.printed + stage.complained)
+      XCTAssertEqual(stage.runFastest("calibrate", "-"), expected, stage.printed + stage.complained)
       XCTAssertEqual(stage.printed.contains("A slow client."), expected == .done)
     }
   }
@@ -45,9 +45,9 @@ final class CalibrateFitTests: XCTestCase {
     try LongRun.require()
     let first = Stage(input: Self.measurement)
     let second = Stage(input: Self.measurement)
-    XCTAssertEqual(first.run("calibrate", "-", "--fit", "--evaluations", "2"), .done)
+    XCTAssertEqual(first.runFastest("calibrate", "-", "--fit", "--evaluations", "2"), .done)
     XCTAssertEqual(
-      second.run("calibrate", "-", "--fit", "--evaluations", "2", "--threads", "1"), .done)
+      second.runFastest("calibrate", "-", "--fit", "--evaluations", "2", "--threads", "1"), .done)
     XCTAssertEqual(first.printed, second.printed)
     XCTAssertTrue(first.complained.contains("after 2 evaluations"), first.complained)
     let document = try JSONSerialization.jsonObject(with: Data(first.printed.utf8))

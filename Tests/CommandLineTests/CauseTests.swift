@@ -76,10 +76,11 @@ final class CauseTests: XCTestCase {
       #"{ "at": "9s", "kind": "linkDelay", "between": \#($0), "rtt": "3s" }"#
     }
     let fault = "faults=[\(delays.joined(separator: ","))]"
-    for distance in [
+    let distances = [
       [links("950ms")], [links("1200ms")], [links("10ms"), fault],
       [links("10ms"), fault, "groups.0.preVote=false"],
-    ] {
+    ]
+    for distance in LongRun.sample(distances, every: 2) {
       try check(far + distance, names: "groups.electionTimeout", cure: "10s", .operationsFailed)
       XCTAssertFalse(try outcome(far + distance).hasData(.overloadOffered), "\(distance)")
     }

@@ -11,10 +11,10 @@ final class CheckCommandTests: XCTestCase {
   func testACleanRaftPassesWhateverTheNumberOfThreads() throws {
     try LongRun.require()
     let one = Stage()
-    XCTAssertEqual(one.run("check", "--runs", "1", "--threads", "1"), .done, one.printed)
+    XCTAssertEqual(one.runFastest("check", "--runs", "1", "--threads", "1"), .done, one.printed)
     XCTAssertTrue(one.printed.contains("1 passed, 0 failed, 0 undecided"), one.printed)
     let two = Stage()
-    XCTAssertEqual(two.run("check", "--runs", "1", "--threads", "2"), .done)
+    XCTAssertEqual(two.runFastest("check", "--runs", "1", "--threads", "2"), .done)
     XCTAssertEqual(one.printed, two.printed)
   }
 
@@ -53,7 +53,7 @@ final class CheckCommandTests: XCTestCase {
     try LongRun.require()
     let stage = Stage()
     XCTAssertEqual(
-      stage.run(
+      stage.runFastest(
         "check", "--mutants", "--mutant", "ignoreEarlierVote", "--mutant", "noMessageLoss",
         "--runs", "4", "--campaigns", "1", "--shrink", "0"),
       .done, stage.printed)

@@ -79,7 +79,8 @@ final class DocumentedCommandTests: XCTestCase {
         let command = example.command.replacing("swift run -c release fedsim ", with: "fedsim ")
         // These build, test or install the package, or need a checkout of another project.
         if command.contains(/\b(swift|sudo) |path\/to\/|\.ci\//) { continue }
-        guard Programs.hasRelease else {
+        let isLeftOut = LongRun.isSample && isSlow(command)
+        guard Programs.hasRelease, !isLeftOut else {
           deferRunningTest()
           XCTAssertEqual(try usageErrors(in: command, folder: folder), [], "\(source): \(command)")
           continue
@@ -99,6 +100,15 @@ final class DocumentedCommandTests: XCTestCase {
         try Pinned.write(page.replacing(quoted, with: current, maxReplacements: 1), to: source)
       }
     }
+  }
+
+  /// Returns whether `command` needs several seconds, or the files of one that does. CI's sample
+  /// only parses these.
+  private func isSlow(_ command: String) -> Bool {
+    let plansKubernetes = command.contains(/fedsim plan .*(--nodes|today\.yaml)|fedsim run plan\//)
+    let validates = command.contains(/fedsim (calibrate|validate-federation)/)
+    let comparesDesigns = command.contains(/fedsim compare \S*(same-outage|designs|region-lost)/)
+    return plansKubernetes || validates || comparesDesigns
   }
 
   /// Runs `command` with the release build. A command that reads only the gallery and writes no

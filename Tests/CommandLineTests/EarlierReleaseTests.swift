@@ -14,13 +14,13 @@ final class EarlierReleaseTests: XCTestCase {
 
   private func releases() throws -> [URL] {
     let names = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 6)
+    XCTAssertGreaterThanOrEqual(names.count, 7)
     return names.map { Self.folder.appending(path: $0) }
   }
 
   func testCommandsKeepTheirExitCodesKeysAndColumns() throws {
     for release in try releases() {
-      try run(release) { folder in
+      try run(release, only: { _ in true }) { folder in
         try checkKeysAndColumns(in: folder, of: release.lastPathComponent)
         guard release.lastPathComponent == "0f295fa7" else { return }
         // This release's commands write every kind of file, and each must record its version.
@@ -34,20 +34,21 @@ final class EarlierReleaseTests: XCTestCase {
     }
   }
 
-  func testTheExternalCommandLinesOfEarlyReleasesKeepTheirExitCodes() throws {
-    for release in ["0f295fa7", "0c287166"] {
-      try run(SharedFolder.item(at: "released/\(release)")) { _ in }
+  func testTheExternalCommandLinesKeepTheirExitCodes() throws {
+    let external = try SharedFolder.item(at: "released")
+    // The test above runs the repository's own lines.
+    let own = try releases().flatMap { try commandLines(in: $0.path) }
+    var triedFlags = Set(own.flatMap { planFlags(in: $0.command) })
+    /// CI's sample leaves out a plan for Kubernetes if all of its flags have been tried.
+    func isNeeded(_ command: String) -> Bool {
+      let flags = planFlags(in: command)
+      defer { triedFlags.formUnion(flags) }
+      let plansKubernetes = command.contains(/^fedsim plan .*(--nodes|--current \S*application)/)
+      return !LongRun.isSample || !plansKubernetes || !flags.isSubset(of: triedFlags)
     }
-  }
-
-  func testTheExternalCommandLinesOfLaterReleasesKeepTheirExitCodes() throws {
-    for release in ["c937fb30", "85dd3684"] {
-      try run(SharedFolder.item(at: "released/\(release)")) { _ in }
-    }
-  }
-
-  func testTheExternalCommandLinesOfTheLatestReleaseKeepTheirExitCodes() throws {
-    try run(SharedFolder.item(at: "released/3ff44d20")) { _ in }
+    let names = try FileManager.default.contentsOfDirectory(atPath: external.path).sorted()
+    XCTAssertGreaterThanOrEqual(names.count, 6)
+    for name in names { try run(external.appending(path: name), only: isNeeded) { _ in } }
   }
 
   /// Checks that each file in `out` has the keys or columns of its namesake in `saved`.
@@ -126,12 +127,18 @@ final class EarlierReleaseTests: XCTestCase {
     }
   }
 
-  /// Runs `commands.txt` in a copy of `release`, and passes the copy to `check`.
-  private func run(_ release: URL, check: (String) throws -> Void) throws {
+  /// Runs `commands.txt` in a copy of `release`, and passes the copy to `check`. In CI's sample,
+  /// plans for Kubernetes in several regions get `--quick`.
+  private func run(
+    _ release: URL, only isNeeded: (String) -> Bool,
+    check: (String) throws -> Void
+  ) throws {
     let programs = try Programs.release()
     try withFolder { folder in
       _ = try programs.run("cp -R '\(release.path)'/. . && chmod -R u+w . && mkdir out", in: folder)
-      for (status, command) in try commandLines(in: folder) {
+      for (status, released) in try commandLines(in: folder) where isNeeded(released) {
+        let isQuick = LongRun.isSample && released.contains(/^fedsim plan --users \S*,.*--nodes/)
+        let command = isQuick ? released + " --quick" : released
         let result = try programs.run("REPO='\(Repository.root.path)'; \(command)", in: folder)
         // An input that the release refused as invalid may be accepted now.
         let accepted = status == "65" ? [status, "0"] : [status]
@@ -141,6 +148,12 @@ final class EarlierReleaseTests: XCTestCase {
       }
       try check(folder)
     }
+  }
+
+  /// Returns the flags of `command` if it is a plan.
+  private func planFlags(in command: String) -> Set<Substring> {
+    guard command.hasPrefix("fedsim plan ") else { return [] }
+    return Set(command.split(separator: " ").filter { $0.hasPrefix("--") })
   }
 
   /// Returns the path of every key in a JSON text, without array indexes.

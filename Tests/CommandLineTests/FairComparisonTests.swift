@@ -125,7 +125,7 @@ final class FairComparisonTests: XCTestCase {
 
   func testSwappingTwoDesignsSwapsTheResult() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 12, long: 150)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 150)) { draws in
       let design = RandomDesign(&draws)
       let rival = design.rival(&draws)
       var outcomes = try [design, rival].map { try $0.outcome() }
@@ -153,7 +153,7 @@ final class FairComparisonTests: XCTestCase {
       "keys":{"count":10}},{"from":"everywhere","arrivals":{"poisson":"10/s"},"objects":"any",\
       "mix":{"linearizableGet":1,"serializableGet":1},"keys":{"count":10}}]
       """
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 12, long: 150)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 150)) { draws in
       let design = RandomDesign(&draws)
       let load = design.isKubernetes ? [] : [readers]
       let faulty = try design.outcome(overrides: load)

@@ -46,7 +46,7 @@ final class FirstScreenTests: XCTestCase {
   func testItAgreesWithTheRequestsThemselves() throws {
     try LongRun.require()
     var draws = Draws(seed: 17, .operations, 0)
-    for number in 0..<LongRun.choose(quick: 1, long: 4) {
+    for number in 0..<LongRun.choose(quick: 1, sample: 1, long: 4) {
       let topology = Self.topologies[draws.int(in: 0...2)]
       let fault = Self.faults[draws.int(in: 0...3)]
       let (start, lasts) = (draws.int(in: 8...12), draws.int(in: 5...8))

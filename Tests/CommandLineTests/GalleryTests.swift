@@ -1,4 +1,5 @@
 import FedsimExperiments
+import FedsimPlans
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
@@ -44,10 +45,27 @@ final class GalleryTests: XCTestCase {
     "deletion-held-up": ["deleted", "copied", "spared", "reflected"],
   ]
 
+  /// The scenarios that need the most time. CI's sample only checks that they have not been edited
+  /// since their digests were pinned; `.ci/update` and the full form run them.
+  private static let slowest: [String] = [
+    "published/f02-benchmark", "published/f04-far-follower", "published/f11-thesis-election",
+    "published/f12-timing-rules", "published/f19-fleet-fsync", "published/f33-heartbeat-writes",
+    "published/g02-fleet-500-clusters", "published/k03-site-lost", "published/k11-list-storm",
+    "kubernetes/5000-nodes", "kubernetes/managed-or-self-run", "kubernetes/one-big-cluster",
+    "kubernetes/region-lost", "kubernetes/three-small-clusters", "kubernetes/two-sites",
+    "kubernetes/zone-lost", "designs/bad-rollout-karmada", "designs/hub-lost-argocd",
+    "designs/hub-lost-karmada", "designs/partition-flux", "designs/partition-karmada",
+    "measured/node-lost-http2",
+  ].map { "scenarios/\($0).json" }
+
   func testEveryShippedScenarioMeetsItsExpectationsAndHasItsPinnedDigest() throws {
     let programs = try Programs.release()
     try withFolder { folder in
-      let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
+      let leftOut = LongRun.isSample ? Self.slowest : []
+      let all = Repository.files(below: "scenarios", withExtension: "json")
+      let files = all.filter { !leftOut.contains($0) }
+      let inputs = leftOut.isEmpty ? "scenarios" : files.joined(separator: " ")
+      let result = try programs.run("fedsim run \(inputs) --export json=\(folder)/all.json")
       XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
       // Seven published figures are known to differ, and their expectations only warn.
       let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -57,7 +75,6 @@ final class GalleryTests: XCTestCase {
       )
       let saved = try JSONDecoder().decode(
         [Saved].self, from: Data(contentsOf: URL(filePath: "\(folder)/all.json")))
-      let files = Repository.files(below: "scenarios", withExtension: "json")
       XCTAssertEqual(saved.count, files.count)
       let stories = saved.filter { files.contains("scenarios/\($0.scenario.name).json") }
       XCTAssertGreaterThan(stories.count, 50)
@@ -65,8 +82,17 @@ final class GalleryTests: XCTestCase {
       try checkThatFederationIsTwentyTimesFasterAndPaysInLag(stories)
       let digests = saved.map { ("\($0.scenario.name) \($0.scenario.digest)", $0.runs[0].digest) }
       try PinnedDigests.scenarios().check(
-        Dictionary(uniqueKeysWithValues: digests), traceFormat: Experiment.traceFormat)
+        Dictionary(uniqueKeysWithValues: digests + leftOut.map(pinnedDigest)),
+        traceFormat: Experiment.traceFormat)
     }
+  }
+
+  /// Returns the key and the pinned digest of the scenario at `path`, without simulating it.
+  private func pinnedDigest(of path: String) throws -> (String, String) {
+    let read = ScenarioReader.read(bytes: Array(try Repository.text(of: path).utf8), name: path)
+    let plan = try XCTUnwrap(read.plan, path)
+    let key = "\(plan.name) \(plan.scenarioDigest)"
+    return (key, try XCTUnwrap(PinnedDigests.scenarios().digests[key], "Run .ci/update: \(path)"))
   }
 
   /// This is the quick form of the test above.

@@ -25,13 +25,13 @@ final class KnownMissTests: XCTestCase {
   func testAKnownMissIsMarkedAndCountedButExitsWithZero() throws {
     try LongRun.require()
     let known = stage(recorded: 3)
-    XCTAssertEqual(known.run("calibrate", "-"), .done, known.printed + known.complained)
+    XCTAssertEqual(known.runFastest("calibrate", "-"), .done, known.printed + known.complained)
     XCTAssertTrue(known.printed.contains(" *\n      Known miss: A webhook.\n"), known.printed)
     XCTAssertTrue(
       known.printed.hasSuffix(
         "kubernetes: 1 of 1 rows outside tolerance (1 known) | not judged: 1\n"), known.printed)
     let json = stage(recorded: 3)
-    XCTAssertEqual(json.run("calibrate", "-", "--format", "json"), .done)
+    XCTAssertEqual(json.runFastest("calibrate", "-", "--format", "json"), .done)
     for text in [#""outside": true"#, #""knownMiss": "A webhook.""#] {
       XCTAssertTrue(json.printed.contains(text), json.printed)
     }
@@ -40,17 +40,18 @@ final class KnownMissTests: XCTestCase {
   func testAnUpdateRecordsTheValueOfAMissThatHasMoved() throws {
     try LongRun.require()
     let moved = stage(recorded: 4)
-    XCTAssertEqual(moved.run("calibrate", "-", "--format", "json"), .expectationFailed)
+    XCTAssertEqual(moved.runFastest("calibrate", "-", "--format", "json"), .expectationFailed)
     let text = String(decoding: moved.input, as: UTF8.self)
     let updated = Stage(input: try KnownMisses.updated(text, from: moved.printed))
-    XCTAssertEqual(updated.run("calibrate", "-"), .done, updated.printed + updated.complained)
+    XCTAssertEqual(
+      updated.runFastest("calibrate", "-"), .done, updated.printed + updated.complained)
   }
 
   func testAMissFailsIfItIsUnknownOrHasMoved() throws {
     try LongRun.require()
     let (moved, misnamed) = (stage(recorded: 4), stage(recorded: 3, row: "pods"))
     for stage in [stage(recorded: nil), moved, misnamed] {
-      XCTAssertEqual(stage.run("calibrate", "-"), .expectationFailed, stage.complained)
+      XCTAssertEqual(stage.runFastest("calibrate", "-"), .expectationFailed, stage.complained)
       XCTAssertTrue(
         stage.printed.hasSuffix("1 of 1 rows outside tolerance | not judged: 1\n"), stage.printed)
     }

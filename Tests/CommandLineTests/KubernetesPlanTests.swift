@@ -29,7 +29,7 @@ final class KubernetesPlanTests: XCTestCase {
     try withFolder { folder in
       let request =
         "--users us-east-2,us-west-2 --nodes 6 --control-plane managed --database managed --rto 5m "
-        + "--rpo 1m --seeds 1"
+        + "--rpo 1m --seeds 1" + (LongRun.isSample ? " --outage 6m --rate 4" : "")
       let verdict = try answer(request, in: folder)
       for words in ["Federate: ", "within the RTO of 5 min", "up to 1 s of writes", "split brain"] {
         XCTAssertTrue(verdict.contains(words), verdict)
@@ -40,19 +40,28 @@ final class KubernetesPlanTests: XCTestCase {
         "fedsim run plan/flux/lose-us-east-2.json --set services.1.promoteAfter=\(time)", in: folder
       )
       XCTAssertEqual(late.status, 0, late.output)
+      // In CI's sample, the budget is the one case of a plan that nothing passes.
+      guard !LongRun.isSample else { return }
       let lossless = try PrintedPlan(request + " --rpo 0", in: folder)
       XCTAssertNil(lossless.winner)
       XCTAssertTrue(lossless.verdict.contains("--database quorum"), lossless.verdict)
     }
   }
 
-  func testAPromotionOrARoutingThatWouldMeetTheRTOIsNamed() throws {
+  private static let small: String = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
+
+  func testAPromotionThatWouldMeetTheRTOIsNamed() throws {
+    try LongRun.requireFull()
     try withFolder { folder in
-      let small = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
       let late = try answer(
-        "\(small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
+        "\(Self.small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
       XCTAssertTrue(late.contains("flux would pass with a promotion within 90 s"), late)
-      let routed = try PrintedPlan("\(small) --survive zone --rto 40s", in: folder)
+    }
+  }
+
+  func testARoutingThatWouldMeetTheRTOIsNamed() throws {
+    try withFolder { folder in
+      let routed = try PrintedPlan("\(Self.small) --survive zone --rto 40s", in: folder)
       XCTAssertEqual(routed.winner, "one-region")
       for words in ["`routing: local`", "no database"] {
         XCTAssertTrue(routed.verdict.contains(words), routed.verdict)
@@ -85,7 +94,8 @@ final class KubernetesPlanTests: XCTestCase {
         """
       try write(file, to: "\(folder)/today.yaml")
       let all = try designs(
-        "--current today.yaml --survive zone --max-blast-radius 10% --outage 4m --seeds 2..2",
+        "--current today.yaml --survive zone --max-blast-radius 10% --outage 4m --seeds 2..2 "
+          + "--quick",
         in: folder)
       let today = try XCTUnwrap(all.first { $0["name"] as? String == "current" })
       XCTAssertEqual(today["status"] as? String, "fails")
@@ -98,7 +108,7 @@ final class KubernetesPlanTests: XCTestCase {
       let request =
         "--users eu-west-1 --nodes 6 --seeds 1 --control-plane managed --price-per-node 100 "
         + "--outage 8m --price-per-cluster 10 --price-per-gb 0 --price-per-zone-gb 0"
-      let all = try designs(request, in: folder)
+      let all = try designs(request + (LongRun.isSample ? " --quick" : ""), in: folder)
       // Six nodes in each of two regions, or three in a standby. A managed hub has three, and a
       // stretched control plane has three machines.
       let costs: KeyValuePairs<String, Double> = [
@@ -110,15 +120,20 @@ final class KubernetesPlanTests: XCTestCase {
       }
       XCTAssertEqual(all[0]["name"] as? String, "flux")
       XCTAssertEqual(try PrintedPlan("\(request) --rto 4h", in: folder).winner, "standby")
+      let zoned = try answer("\(request) --survive zone --budget 700", in: folder)
+      XCTAssertTrue(
+        zoned.contains("one-region passes if you raise --budget from 700 to 910"), zoned)
+      // In CI's sample, `QuickPlanTests` finishes the designs of a smaller plan.
+      guard !LongRun.isSample else { return }
+      let refusal = try answer("\(request) --budget 700", in: folder)
+      XCTAssertTrue(
+        refusal.contains("standby passes if you raise --budget from 700 to 920"), refusal)
       for design in all {
         let fails = design["name"] as? String == "one-region"
         XCTAssertEqual(design["survives"] as? Bool, !fails)
         XCTAssertEqual(design["meetsRequirements"] as? Bool, !fails)
         XCTAssertEqual(design["complete"] as? Bool, !fails)
       }
-      let refusal = try answer("\(request) --budget 700", in: folder)
-      XCTAssertTrue(
-        refusal.contains("standby passes if you raise --budget from 700 to 920"), refusal)
     }
   }
 

@@ -64,8 +64,9 @@ final class MutantReplayTests: XCTestCase {
   /// A mutant of the test harness shows only in a whole campaign, so no single seed exposes it.
   func testEveryMutantOfTheHarnessIsCaught() throws {
     let names = Catalogue.all.filter { $0.id.hasPrefix("G") }.map { "--mutant \($0.name)" }
+    let length = LongRun.isSample ? "--runs 20" : ""
     let result = try Programs.release().run(
-      "fedsim check --mutants \(names.joined(separator: " "))")
+      "fedsim check --mutants \(names.joined(separator: " ")) \(length)")
     XCTAssertEqual(result.status, 0, result.output)
     XCTAssertTrue(result.output.hasSuffix("5 of 5 mutants found\n"), result.output)
   }

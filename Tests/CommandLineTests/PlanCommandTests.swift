@@ -41,7 +41,7 @@ final class PlanCommandTests: XCTestCase {
     let small = [
       "--client-timeout", "2s", "--outage", "20s", "--rate", "40", "--seeds", "1", "--chart", "why",
     ]
-    let status = stage.run(["plan", "--save", "\(folder)/plan"] + small + words)
+    let status = stage.runFastest(["plan", "--save", "\(folder)/plan"] + small + words)
     XCTAssertEqual(status, expected, stage.complained, line: line)
     return stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }

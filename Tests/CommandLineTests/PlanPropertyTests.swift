@@ -60,7 +60,12 @@ final class PlanPropertyTests: XCTestCase {
     _ = try Programs.release()
     for seed in UInt64(1)...LongRun.choose(quick: 1, sample: 1, long: 10) {
       var draws = Draws(seed: seed, .operations, part)
-      let request = Request(&draws)
+      var request = Request(&draws)
+      if LongRun.isSample {
+        // Today's cluster and one with three zones are the fewest designs that need a ranking.
+        (request.users, request.service, request.rto) = (["eu-west-1"], "shop", 180)
+        request.options = "--nodes 3 --outage 8m --survive zone --rto 180s"
+      }
       try withFolder { try check(request, in: $0) }
     }
   }
@@ -77,8 +82,8 @@ final class PlanPropertyTests: XCTestCase {
   private func plan(_ request: Request, seed: Int, saving: String, in folder: String) throws
     -> (designs: [Object], leaders: [String])
   {
-    let plan = try document(
-      "plan \(request.prepare(seed: seed, in: folder)) --save \(saving)", in: folder)
+    let options = try request.prepare(seed: seed, in: folder) + (LongRun.isSample ? " --quick" : "")
+    let plan = try document("plan \(options) --save \(saving)", in: folder)
     let designs = try XCTUnwrap(plan["topologies"] as? [Object])
     let winner = designs.filter { $0["recommended"] as? Bool == true }.compactMap {
       $0["name"] as? String

@@ -48,7 +48,7 @@ final class RandomInputTests: XCTestCase {
       XCTAssertTrue(files.changeCurrentDirectoryPath(folder))
       let saved = Stage(simulator: .experiments)
       saved.run("run", "builtin:region-outage", "--set", "duration=12s", "--format", "json")
-      try forEverySeed(LongRun.choose(quick: 50, long: 150)) { seed in
+      try forEverySeed(LongRun.choose(quick: 50, sample: 50, long: 150)) { seed in
         watch.watch(seed)
         var draws = Draws(seed: seed, .operations, fnv1a("input"))
         let kind = draws.below(3)

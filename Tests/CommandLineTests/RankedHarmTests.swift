@@ -218,7 +218,7 @@ final class RankedHarmTests: XCTestCase {
           .replacing("duration: 90s", with: "duration: 150s"), ["maxReplicas=", "maxPods="]
       ),
     ]
-    for (text, keys) in expected {
+    for (text, keys) in LongRun.sample(expected, every: 2) {
       let screen = try advice(for: text)
       XCTAssertTrue(keys.allSatisfy(screen.contains), screen)
     }

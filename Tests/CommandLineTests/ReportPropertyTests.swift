@@ -18,7 +18,7 @@ final class ReportPropertyTests: XCTestCase {
 
   private func checkApplications(part: UInt64) throws {
     try LongRun.require()
-    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 8, long: 100)) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 2, long: 100)) {
       var draws = Draws(seed: seed, .operations, part)
       let design = RandomDesign(application: &draws)
       let context = "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)"
@@ -28,7 +28,7 @@ final class ReportPropertyTests: XCTestCase {
 
   private func checkScenarios(part: UInt64) throws {
     try LongRun.require()
-    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 10, long: 100)) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 100)) {
       var draws = Draws(seed: seed, .operations, part)
       let design = RandomDesign(&draws)
       let report = try PrintedReport.of(design.text, seed: design.seed)

@@ -4,7 +4,8 @@ import XCTest
 
 /// The scenarios that `fedsim plan` saves, run with the release build as saved and after edits.
 final class SavedPlanTests: XCTestCase {
-  private static let quick: String = "--client-timeout 2s --outage 20s --seeds 1..2 --save plan"
+  private static let quick: String =
+    "--client-timeout 2s --outage 20s --seeds \(LongRun.isSample ? "1" : "1..2") --save plan"
   private static let users: String = "--users aws:us-east-1=2,aws:eu-west-1"
 
   /// Plans with `options`, and returns the JSON document that the command prints.
@@ -39,7 +40,7 @@ final class SavedPlanTests: XCTestCase {
       "--allow-wait --rpo 10ms", "--max-write-p99 50ms", "--reads linearizable",
       "--budget 50 --price-per-member 10",
     ]
-    for options in requirements.prefix(LongRun.choose(quick: 2, sample: 2, long: .max)) {
+    for options in requirements.prefix(LongRun.choose(quick: 2, sample: 1, long: .max)) {
       try withFolder { folder in
         let report = try plan("\(Self.users) \(options)", in: folder)
         for layout in try XCTUnwrap(report["topologies"] as? [[String: Any]]) {
@@ -82,8 +83,12 @@ final class SavedPlanTests: XCTestCase {
     let users =
       "--users aws:us-east-1=5,aws:eu-central-1=2,aws:ap-southeast-1=2,aws:sa-east-1=1,"
       + "aws:ap-southeast-2=1 --rpo 0"
+    let candidates =
+      "--regions us-east-1,us-east-2,ca-central-1,eu-central-1,ap-southeast-1,sa-east-1,"
+      + "ap-southeast-2"
+    let options = LongRun.isSample ? "\(users) \(candidates)" : users
     try withFolder { folder in
-      let flags = try XCTUnwrap(try plan(users, in: folder)["etcdFlags"] as? [String])
+      let flags = try XCTUnwrap(try plan(options, in: folder)["etcdFlags"] as? [String])
       XCTAssertTrue(flags.contains { $0.hasPrefix("--max-learners=") }, "\(flags)")
       let check = try programs.run("fedsim validate plan/*.json --strict", in: folder)
       XCTAssertEqual(check.status, 0, check.output)

@@ -11,7 +11,7 @@ final class ScorecardTests: XCTestCase {
   func testReportsAreTrueCompleteAndShort() throws {
     try LongRun.require()
     var previous: Outcome?
-    try forEverySeed(count: LongRun.choose(quick: 2, long: 8)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 2, sample: 2, long: 8)) { draws in
       let design = RandomDesign(&draws)
       let outcome = try design.outcome()
       let summary = ReportSummary([outcome])

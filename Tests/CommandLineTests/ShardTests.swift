@@ -11,6 +11,11 @@ import XCTest
 
 /// A command that is divided with `--shard` and then merged gives the output of one machine.
 final class ShardTests: XCTestCase {
+  /// Runs a command. `check` does not use the stage's simulator, and is slow in a debug build.
+  private func run(_ words: [String], on stage: Stage) -> ExitCode {
+    words.first == "check" ? stage.runFastest(words) : stage.run(words)
+  }
+
   /// Runs the `count` shards of `words`, each into a folder of its own, and copies their files into
   /// `folder`. Returns the runs that each shard simulated.
   @discardableResult
@@ -21,7 +26,7 @@ final class ShardTests: XCTestCase {
     return try (0..<count).map { index in
       let (log, own) = (RunLog(), "\(folder)-\(index)")
       let stage = Stage(simulator: log.simulator)
-      let code = stage.run(words + ["--keep", own, "--shard", "\(index)/\(count)"])
+      let code = run(words + ["--keep", own, "--shard", "\(index)/\(count)"], on: stage)
       XCTAssertEqual(code, .done, stage.complained, line: line)
       XCTAssertEqual(stage.printed, "", line: line)
       for name in try fileNames(in: own) {
@@ -37,8 +42,8 @@ final class ShardTests: XCTestCase {
   private func assertMerge(_ words: [String], from folder: String, line: UInt = #line) -> [String] {
     let log = RunLog()
     let (alone, merge) = (Stage(simulator: log.simulator), Stage(simulator: RunLog().simulator))
-    let expected = alone.run(words)
-    let code = merge.run(words + ["--keep", folder, "--require-kept"])
+    let expected = run(words, on: alone)
+    let code = run(words + ["--keep", folder, "--require-kept"], on: merge)
     XCTAssertEqual(code, expected, merge.complained, line: line)
     XCTAssertFalse(alone.printed.isEmpty, alone.complained, line: line)
     XCTAssertEqual(merge.printed, alone.printed, line: line)
@@ -54,7 +59,7 @@ final class ShardTests: XCTestCase {
       "sweep builtin:three-zones --vary duration=20s,30s --seeds 1..5 --format csv",
     ]
     for words in commands.map(arguments) {
-      for count in [2, 3, 11] {
+      for count in LongRun.sample([2, 3, 11], first: 1) {
         try withFolder { folder in
           let shards = try runShards(words + ["--jobs", "3"], count: count, into: "\(folder)/all")
           let needed = assertMerge(words, from: "\(folder)/all")

@@ -5,6 +5,7 @@ import FedsimRunner
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimSimulationSupport
+import FedsimTestSupport
 import Foundation
 import Synchronization
 import XCTest
@@ -61,6 +62,25 @@ final class Stage: Sendable {
     return Invocation(
       terminal: terminal, simulator: simulator, interrupt: interrupt, evidence: evidence
     ).run(words)
+  }
+
+  /// Runs the command with the release build if there is one, and otherwise in this process. The
+  /// release build gets only the stage's input, and simulates with the real simulator.
+  @discardableResult
+  func runFastest(_ words: String...) -> ExitCode { runFastest(words) }
+
+  @discardableResult
+  func runFastest(_ words: [String]) -> ExitCode {
+    guard Programs.hasRelease else { return run(words) }
+    do {
+      let result = try Programs.release().run(arguments: words, input: input)
+      output.withLock { $0 += result.output }
+      error.withLock { $0 += result.errors.utf8 }
+      return try XCTUnwrap(ExitCode(rawValue: result.status), result.errors)
+    } catch {
+      XCTFail("The release build did not run \(words): \(error)")
+      return .simulatorBug
+    }
   }
 
   /// What a command is given that runs here, without options.

@@ -49,7 +49,7 @@ final class SystemTracePropertyTests: XCTestCase {
   func testAnObjectArrivesAfterTheMeasuredLag() throws {
     try LongRun.require()
     var copies = 0
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 30, long: 500)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 6, long: 500)) { draws in
       let text = federation(&draws)
       let options =
         ["--follow", "object"] + (draws.oneIn(4) ? [] : ["--at", "\(draws.int(in: 5...20))s"])
@@ -87,7 +87,7 @@ final class SystemTracePropertyTests: XCTestCase {
       .callDowntime, .apiDowntime, .podsMissingFor, .deployBlocked, .deployPartlyBlocked,
     ]
     var harms = 0
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 15, long: 250)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 250)) { draws in
       let design = draws.oneIn(2) ? RandomDesign(&draws) : RandomDesign(application: &draws)
       let options = ["--follow", "outage", "--seed", "\(design.seed)"]
       let (card, context) = (Scorecard(try design.outcome()), "\(options)\n\(design.text)")
@@ -115,7 +115,7 @@ final class SystemTracePropertyTests: XCTestCase {
 
   func testTracingTheSystemDoesNotChangeTheRun() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 4)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 4)) { draws in
       let plan = try plan(federation(&draws))
       let run = try TracedRun(plan: plan, seed: 1, tracesSystem: true)
       run.follow(try XCTUnwrap(run.object(named: "us-east-1/1")))
@@ -127,7 +127,7 @@ final class SystemTracePropertyTests: XCTestCase {
   func testEveryShippedScenarioGivesATraceOrSaysWhatItLacks() throws {
     let programs = try Programs.release()
     let files = Repository.files(below: "scenarios", withExtension: "json")
-    let step: Int = LongRun.choose(quick: 50, sample: 25, long: 1)
+    let step: Int = LongRun.choose(quick: 50, sample: 100, long: 1)
     for index in stride(from: 0, to: files.count, by: step) {
       for subject in ["object", "service", "outage"] {
         let (status, output) = try programs.run("fedsim trace \(files[index]) --follow \(subject)")

@@ -101,7 +101,7 @@ final class SystemTraceTests: XCTestCase {
     let (karmada, database) = (
       "designs/region-lost-karmada.json", "kubernetes/database-two-clusters.json"
     )
-    for (command, words) in [
+    let cases: [(command: String, words: String)] = [
       (
         "trace scenarios/\(karmada) --follow outage --set evictAfter=1h", "NotReady for long enough"
       ),
@@ -110,7 +110,8 @@ final class SystemTraceTests: XCTestCase {
       ("trace scenarios/designs/partition-argocd.json", "that Argo CD cannot reach"),
       ("explain scenarios/designs/federated.json", "Flux applies a commit of shop"),
       ("explain builtin:federation --object us-east-1/1", "version 1 is visible here"),
-    ] {
+    ]
+    for (command, words) in LongRun.sample(cases, every: 4) {
       let output = try programs.run("fedsim " + command).output
       XCTAssertTrue(
         output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(words), output)
@@ -123,11 +124,12 @@ final class SystemTraceTests: XCTestCase {
       "--members us-east-1=2,eu-west-1", "--lose us-east-1 --for 17s --seeds 4..5"
     )
     try withFolder { folder in
-      for command in [
+      let commands = [
         "run \(members) \(loss) --save 'a b.json'", "report 'a b.json'",
         "compare --members us-east-1,us-east-2,us-west-2 \(members) \(loss)",
         "compare builtin:three-regions --vary load.timeout=2s,12s \(loss)",
-      ] {
+      ]
+      for command in LongRun.sample(commands, first: 3) {
         let report = try programs.run("fedsim \(command) 2>/dev/null", in: folder).output
         let hint = try XCTUnwrap(
           report.firstMatch(of: /(?s)\n(fedsim trace .* --seed [45])\n$/), report)

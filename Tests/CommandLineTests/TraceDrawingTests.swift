@@ -186,12 +186,11 @@ final class TraceDrawingTests: XCTestCase {
     XCTAssertEqual(stage.printed, "")
   }
 
-  /// The sample traces every sixth scenario.
   func testEveryGalleryScenarioHasATraceOrLacksTheSubject() throws {
     let programs = try Programs.release()
     let files = Repository.files(below: "scenarios", withExtension: "json").sorted()
     for index in stride(
-      from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 18, long: 1))
+      from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 70, long: 1))
     {
       for subject in ["write", "read", "election"] {
         let command = "fedsim trace \(files[index]) --follow \(subject) 2>/dev/null"

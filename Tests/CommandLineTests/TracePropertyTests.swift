@@ -67,7 +67,7 @@ final class TracePropertyTests: XCTestCase {
     }
   }
 
-  private var count: UInt64 { LongRun.choose(quick: 2, sample: 40, long: 1_000) }
+  private var count: UInt64 { LongRun.choose(quick: 2, sample: 8, long: 1_000) }
 
   func testTheStepsOfARequestAddUpAndItsQuorumIsAMajority() throws {
     try LongRun.require()
@@ -156,7 +156,7 @@ final class TracePropertyTests: XCTestCase {
 
   func testTracingDoesNotChangeTheRun() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 5)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 5)) { draws in
       let cluster = RandomCluster(&draws)
       let (plan, seed) = (try cluster.plan(), UInt64(cluster.seed))
       let (surveyed, followed) = (

@@ -8,13 +8,13 @@ final class ValidationPageTests: XCTestCase {
 
   /// The command exits with 1 for a row outside its tolerance that is not a known miss.
   func testOneMeasurementOfEachSystemKeepsItsAccuracy() throws {
+    let kubernetes = LongRun.isSample ? "far-300ms-service-accounts" : "one-zone"
+    let federations = [
+      "karmada-three-regions-quiet", "ocm-manifestwork", "consul-cut", "mirror-backlog",
+    ]
     let files =
-      [
-        "measurements/c-three-regions-disk", "measurements/kubernetes/one-zone",
-      ]
-      + ["karmada-three-regions-quiet", "ocm-manifestwork", "consul-cut", "mirror-backlog"].map {
-        "federations/measurements/\($0)"
-      }
+      ["measurements/c-three-regions-disk", "measurements/kubernetes/\(kubernetes)"]
+      + federations.map { "federations/measurements/\($0)" }
     for file in files {
       let result = try Programs.release().run("fedsim calibrate Benchmarks/\(file).json")
       XCTAssertEqual(result.status, 0, result.output)

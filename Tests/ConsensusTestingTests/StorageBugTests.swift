@@ -65,7 +65,7 @@ final class StorageBugTests: XCTestCase {
 
   func testASmallRecordTearsUnlessTheStorageGuaranteesOtherwise() throws {
     try LongRun.require()
-    for campaign in 0..<LongRun.choose(quick: 1, long: 10) {
+    for campaign in 0..<LongRun.choose(quick: 1, sample: 1, long: 10) {
       XCTAssertThrowsError(try run(.keepsTornTail, campaign: campaign) { _ in }) {
         XCTAssertTrue("\($0)".contains(/tore a write to data|in place of a write/), "\($0)")
       }
@@ -80,7 +80,7 @@ final class StorageBugTests: XCTestCase {
 
   func testAReportDrawsEachCrashAndCountsTheHeartbeats() throws {
     try LongRun.require()
-    for campaign in 0..<LongRun.choose(quick: 1, long: 10) {
+    for campaign in 0..<LongRun.choose(quick: 1, sample: 1, long: 10) {
       do {
         try run(.skipsDirectorySync, campaign: campaign) {
           ($0.members, $0.shrinkLimit) = (2...2, LongRun.choose(quick: 20, long: 200))

@@ -116,7 +116,7 @@ final class RandomFederationTests: XCTestCase {
 
   func testPromisesHold() throws {
     let more = ProcessInfo.processInfo.environment["FEDSIM_FEDERATIONS"].flatMap { UInt64($0) }
-    let count = more ?? LongRun.choose(quick: 2, long: 6)
+    let count = more ?? LongRun.choose(quick: 2, sample: 3, long: 6)
     var refused = 0
     for seed in 1...count {
       var generator = Generator(seed: seed)

@@ -32,7 +32,7 @@ final class SystemHabitTests: XCTestCase {
   func testHubsThatProbeFindNoHealthyMemberLost() throws {
     try LongRun.require()
     for preset in ["karmada-push", "kubefed", "federation-v1"] {
-      for seed in 1...LongRun.choose(quick: 1, long: 8) {
+      for seed in 1...LongRun.choose(quick: 1, sample: 1, long: 8) {
         let result = try run("\"preset\": \"\(preset)\"", for: "45s", seed: UInt64(seed))
         XCTAssertNil(result.histogram(.failover), "\(preset), seed \(seed)")
       }

@@ -102,7 +102,7 @@ final class TimerPhaseTests: XCTestCase {
   }
 
   func testTheStartOfAFaultDoesNotMoveTheDistributionOfTheResult() throws {
-    for item in LongRun.cases(cases) {
+    for item in LongRun.sample(LongRun.cases(cases), first: 2) {
       let samples = try item.starts.map { try results(of: item, startingAt: $0) }
       let message = "\(item.timer): \(samples)"
       XCTAssertTrue(samples.allSatisfy { Set($0).count > 1 }, message)

@@ -33,7 +33,7 @@ final class AssumedDatabaseTests: XCTestCase {
       ("mongo:8", "quorum"), ("cockroachdb/cockroach", "quorum"),
       ("bitnami/mariadb-galera", "quorum"), ("percona/percona-xtradb-cluster", "quorum"),
     ]
-    try forEverySeed(count: LongRun.choose(quick: 8, long: 300)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 8, sample: 30, long: 300)) { draws in
       let hasDatabases = !draws.oneIn(3)
       var objects: [String] = []
       var expected: [(name: String, key: String, value: String?)] = []

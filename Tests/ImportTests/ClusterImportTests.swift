@@ -167,7 +167,7 @@ final class ClusterImportTests: XCTestCase {
 
   /// `FEDSIM_RUNS=100000 swift test --filter Fuzzed` runs this for longer.
   func testFuzzedFilesEndInAValidScenarioOrAnError() throws {
-    try forEverySeed(count: LongRun.choose(quick: 10, long: 150)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 10, sample: 40, long: 150)) { draws in
       let files = (0..<draws.int(in: 1...4)).map { _ in
         damaged(
           draws.pick(Files.all + Pastes.all), alphabet: "\n \"{}[],=:-+.e0123456789|`", &draws)

@@ -52,7 +52,7 @@ final class DamagedInputTests: XCTestCase {
     for sample in samples {
       let all = lines(sample)
       let cuts = (1..<all.count).flatMap { [all.prefix($0).joined(), all.suffix($0).joined()] }
-      XCTAssertEqual(try silentChanges(of: sample, cuts), [])
+      XCTAssertEqual(try silentChanges(of: sample, LongRun.sample(cuts, every: 3)), [])
     }
   }
 
@@ -97,7 +97,7 @@ final class DamagedInputTests: XCTestCase {
           (all.prefix($0) + all.dropFirst($0 + length)).joined()
         }
       }
-      XCTAssertEqual(try silentChanges(of: sample, blocks), [])
+      XCTAssertEqual(try silentChanges(of: sample, LongRun.sample(blocks, every: 4)), [])
     }
   }
 

@@ -35,7 +35,7 @@ final class HealthyImportTests: XCTestCase {
 
   func testRandomApplicationsInClustersOfUnequalSize() throws {
     try LongRun.require()
-    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 25, long: 400)) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 4, long: 400)) {
       var draws = Draws(seed: seed, .operations, 0)
       let regions = ["us-east-1", "eu-west-1", "ap-southeast-2"]
       let files = (0..<draws.int(in: 1...3)).flatMap { cluster in

@@ -80,7 +80,7 @@ final class ChartTests: XCTestCase {
   }
 
   func testATableLosesNoCellAndCutsNoTitleAtAnyWidth() {
-    forEverySeed(count: LongRun.choose(quick: 20, long: 200)) { draws in
+    forEverySeed(count: LongRun.choose(quick: 20, sample: 40, long: 200)) { draws in
       var table = ReportTable()
       table.fills = draws.oneIn(2)
       let count = draws.int(in: 1...12)

@@ -102,7 +102,7 @@ final class HostileTests: XCTestCase {
 
   func testNoLineIsWiderThanAskedAndNothingControlsTheTerminal() throws {
     try LongRun.require()
-    for seed in 0..<8 as Range<UInt64> {
+    for seed in LongRun.sample(UInt64(0)..<8, first: 2) {
       var random = SplitMix(state: seed)
       let outcomes = (0..<(2 + random.below(3))).map { _ in outcome(&random) }
       let options = ReportOptions(

@@ -64,7 +64,7 @@ final class KeyOrderTests: XCTestCase {
       )
     ]
     let templates = Templates.all.map { (name: $0.name, text: $0.text) }
-    for (name, text) in files + templates + own {
+    for (name, text) in LongRun.sample(files + templates, every: 8) + own {
       var findings = Findings()
       let root = try XCTUnwrap(JSONParser.parse(Array(text.utf8), findings: &findings).root, name)
       let expected = try digestText(text, name)

@@ -32,7 +32,8 @@ final class RobustnessTests: XCTestCase {
     try LongRun.require()
     for template in Templates.all {
       let bytes = Array(template.text.utf8)
-      let step = (template.name == "annotated" ? 97 : 17) * LongRun.choose(quick: 5, long: 1)
+      let step =
+        (template.name == "annotated" ? 97 : 17) * LongRun.choose(quick: 5, sample: 7, long: 1)
       for length in stride(from: 0, through: bytes.count, by: step) {
         assertSound(Array(bytes[..<length]), "t." + template.fileExtension)
       }
@@ -76,7 +77,7 @@ final class RobustnessTests: XCTestCase {
       let places = text.matches(of: pattern).map { $0.output.1 }
       // The longest has several exchanged at once: a mistake does not end the reading.
       let runs = template.name == "annotated" ? places.count / 8 : places.count
-      for first in 0..<runs {
+      for first in LongRun.sample(0..<runs, every: 7) {
         var (changed, end) = ("", text.startIndex)
         for number in stride(from: first, to: places.count, by: runs) {
           changed += text[end..<places[number].startIndex]

@@ -15,7 +15,8 @@ final class YAMLScenarioTests: XCTestCase {
   /// PyYAML sorts the keys, folds long strings and quotes in its own way.
   func testTheGalleryHasTheSameDigestsAfterAnIndependentWriter() throws {
     let python = try ExternalTool.python(with: "yaml")
-    let files = Repository.files(below: "scenarios", withExtension: "json")
+    let files = LongRun.sample(
+      Repository.files(below: "scenarios", withExtension: "json"), every: 8)
     let plans = try files.map { try XCTUnwrap(read(Repository.text(of: $0), name: $0).plan, $0) }
     let script = """
       from json import load

@@ -145,7 +145,7 @@ final class HistogramTests: XCTestCase {
   func testPackingChangesNoValue() {
     let numbers: [Int64?] = [nil, 0, 127, 128, nil, 0, -1, .min, .max, 1 << 14]
     XCTAssertEqual(PackedIntegers(numbers).numbers, numbers)
-    forEverySeed(count: LongRun.choose(quick: 10, long: 100)) { draws in
+    forEverySeed(count: LongRun.choose(quick: 10, sample: 20, long: 100)) { draws in
       var (dense, other) = (Histogram(), Histogram())
       for _ in 0..<draws.int(in: 0...40) {
         dense.record(Int64(1) << draws.int(in: 0...40), times: 1 << draws.int(in: 0...40))

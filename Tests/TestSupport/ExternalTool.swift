@@ -1,12 +1,15 @@
 import Foundation
 import XCTest
 
-/// A third-party program with which a test validates fedsim's output.
+/// A third-party program with which a test validates fedsim's output. A test that uses one is a
+/// long test, so that the default tests do not depend on what is installed.
 public struct ExternalTool {
   public let path: String
 
-  /// Finds the first of `names` on the path, and skips the test if none is installed.
+  /// Finds the first of `names` on the path. Skips the test if none is installed, or if this is
+  /// not a long run.
   public init(_ names: String...) throws {
+    try LongRun.require()
     let folders = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":") ?? []
     let paths = names.flatMap { name in folders.map { "\($0)/\(name)" } }
     guard let path = paths.first(where: FileManager.default.isExecutableFile) else {
@@ -17,9 +20,10 @@ public struct ExternalTool {
 
   /// Returns Python, and skips the test unless `module` is installed.
   public static func python(with module: String) throws -> ExternalTool {
-    guard let python = try? ExternalTool("python3"),
-      try python.run(["-c", "import \(module)"]).status == 0
-    else { throw missing("python3 with the module \(module) is not installed") }
+    let python = try ExternalTool("python3")
+    guard try python.run(["-c", "import \(module)"]).status == 0 else {
+      throw missing("the Python module \(module) is not installed")
+    }
     return python
   }
 

@@ -57,16 +57,26 @@ public struct Programs {
   /// Throws unless the exit status is a verdict, such as a failed expectation.
   public func output(of arguments: [String], input: String = "") throws -> [UInt8] {
     struct Failure: Error { let arguments: [String], message: String }
+    let result = try run(arguments: arguments, input: Array(input.utf8))
+    guard (0...4).contains(result.status) else {
+      throw Failure(arguments: arguments, message: result.errors)
+    }
+    return result.output
+  }
+
+  /// Runs `fedsim` with `arguments` and `input` on standard input, in a temporary folder. Returns
+  /// its exit status, its standard output and its standard error.
+  public func run(arguments: [String], input: [UInt8]) throws -> (
+    status: Int32, output: [UInt8], errors: String
+  ) {
     let base = FileManager.default.temporaryDirectory.appending(path: "fedsim-\(UUID())")
     try FileManager.default.createDirectory(at: base, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: base) }
-    try Data(input.utf8).write(to: base.appending(path: "in"))
+    try Data(input).write(to: base.appending(path: "in"))
     let words = arguments.map { "'" + $0.replacing("'", with: #"'\''"#) + "'" }
     let result = try run("fedsim \(words.joined(separator: " ")) <in >out", in: base.path)
-    guard (0...4).contains(result.status) else {
-      throw Failure(arguments: arguments, message: result.output)
-    }
-    return try Array(Data(contentsOf: base.appending(path: "out")))
+    let output = try Data(contentsOf: base.appending(path: "out"))
+    return (result.status, Array(output), result.output)
   }
 
   private final class Marker {}

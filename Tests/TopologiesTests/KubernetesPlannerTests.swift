@@ -75,7 +75,7 @@ final class KubernetesPlannerTests: XCTestCase {
 
   func testTheOrderOfRegionsChangesNoScenario() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 2)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 2)) { draws in
       let users = Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted()
       let survives = draws.pick(PlanningRequest.FailureDomain.allCases)
       let documents = try [false, true].map {
@@ -133,7 +133,7 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testEveryDesignGetsTheSameApplicationAndTheSamePrimary() throws {
-    try forEverySeed(count: LongRun.choose(quick: 3, long: 20)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 3, sample: 5, long: 20)) { draws in
       var request = request(
         Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted(),
         survives: draws.pick([.region, .provider]))

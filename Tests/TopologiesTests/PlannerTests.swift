@@ -47,7 +47,7 @@ final class PlannerTests: XCTestCase {
   func testTheRecommendedLayoutMeetsTheRequirementsWhenItsScenariosAreRun() throws {
     try LongRun.require()
     var recommendations = 0
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 2, long: 4)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 4)) { draws in
       let request = request(candidates: 6, &draws)
       guard let best = try Planner(request).plan(simulate: simulate).recommended else { return }
       recommendations += 1

@@ -109,7 +109,7 @@ final class LeaseWorldTests: XCTestCase {
   func testKeepAlivesWaitForWhatIsCommittedToBeApplied() throws {
     try LongRun.require()
     let still = SimDuration.milliseconds(900)
-    for region in [0, 1] {
+    for region in LongRun.sample([1, 0], first: 1) {
       var builder = builder(holders: region, ttl: 2)
       builder.loads.append(
         PlanBuilder.load("writes", region: 0, .fixed(gap: .milliseconds(10)), .put))

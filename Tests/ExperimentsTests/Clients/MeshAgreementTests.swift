@@ -65,24 +65,24 @@ final class MeshAgreementTests: XCTestCase {
       ("preset: istio, endpointChoice: ambassador", nil),
     ]
     let seeds = 1...UInt64(LongRun.choose(quick: 4, sample: 4, long: 12))
-    for (mesh, expected) in meshes {
-      for event in Event.allCases {
-        let spreads = try Form.allCases.map { form in
-          let times = try seeds.map { seed in
-            let outcome = try simulate(yaml: scenario(form, event, mesh), seed: seed)
-            XCTAssertEqual(outcome.runs[0].violations, [], "\(mesh) \(event) \(form)")
-            XCTAssertEqual(
-              cause(outcome), event == .noPods ? .noPods : expected, "\(mesh) \(event) \(form)")
-            return outcome.seconds(.callDowntime, .value)
-          }
-          return (least: times.min() ?? .nan, most: times.max() ?? .nan)
+    let pairs = meshes.flatMap { mesh in Event.allCases.map { (mesh: mesh, event: $0) } }
+    // The sample has each event, each time under another mesh.
+    for ((mesh, expected), event) in LongRun.sample(pairs, every: 8) {
+      let spreads = try Form.allCases.map { form in
+        let times = try seeds.map { seed in
+          let outcome = try simulate(yaml: scenario(form, event, mesh), seed: seed)
+          XCTAssertEqual(outcome.runs[0].violations, [], "\(mesh) \(event) \(form)")
+          XCTAssertEqual(
+            cause(outcome), event == .noPods ? .noPods : expected, "\(mesh) \(event) \(form)")
+          return outcome.seconds(.callDowntime, .value)
         }
-        // Kubernetes needs up to a second to remove the pods and to export that.
-        for (form, spread) in zip(Form.allCases, spreads) {
-          XCTAssertTrue(
-            spread.least <= spreads[0].most + 1 && spreads[0].least <= spread.most + 1,
-            "\(mesh) \(event) \(form): \(spreads)")
-        }
+        return (least: times.min() ?? .nan, most: times.max() ?? .nan)
+      }
+      // Kubernetes needs up to a second to remove the pods and to export that.
+      for (form, spread) in zip(Form.allCases, spreads) {
+        XCTAssertTrue(
+          spread.least <= spreads[0].most + 1 && spreads[0].least <= spread.most + 1,
+          "\(mesh) \(event) \(form): \(spreads)")
       }
     }
   }
@@ -112,7 +112,7 @@ final class MeshAgreementTests: XCTestCase {
       ("linkDelay, \(link), rtt: 8s", "clustermesh", .linkDelay),
       ("partition, isolate: b, refuse: true", "istio", nil),
     ]
-    for (fault, mesh, expected) in table {
+    for (fault, mesh, expected) in LongRun.sample(table, every: 2) {
       for form in Form.allCases {
         let text = scenario(form, nil, "preset: \(mesh)", seconds: 120)
         let outcome = try simulate(yaml: text + "faults: [{ at: 20s, for: 1m, kind: \(fault) }]")

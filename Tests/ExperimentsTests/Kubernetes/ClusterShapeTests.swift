@@ -129,7 +129,7 @@ final class ClusterShapeTests: XCTestCase {
 
   func testPodsConvergeAfterARecoveryAtAnyMomentOfARollout() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 6)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 2, long: 6)) { draws in
       let recovery = draws.pick([
         "forceNewCluster, target: b-a", "restoreSnapshot, savedEvery: \(draws.int(in: 2...7))s",
       ])

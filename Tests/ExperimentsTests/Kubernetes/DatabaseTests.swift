@@ -73,7 +73,7 @@ final class DatabaseTests: XCTestCase {
 
   func testTheReportedLossIsThatOfTheCallsWhichTheOldPrimaryAnswered() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 3, long: 20)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 3, sample: 4, long: 20)) { draws in
       let (rtt, lag) = (draws.int(in: 2...200), draws.pick([0, 300, 2_000]))
       let kind = draws.pick(["replicas: 2, replication: primary", "replication: managed"])
       let fault = draws.pick([lostRegion, "{ at: 5s, for: 10s, kind: partition, isolate: a }"])
@@ -108,7 +108,7 @@ final class DatabaseTests: XCTestCase {
 
   func testAConfirmedWriteSurvivesRandomFaults() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 12)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 12)) { draws in
       let kind = draws.pick([
         "replicas: 3, replication: quorum, failoverTime: 2s",
         "replicas: 4, replication: primary, synchronous: true, promoteAfter: 3s",

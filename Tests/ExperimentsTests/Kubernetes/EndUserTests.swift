@@ -181,7 +181,7 @@ final class EndUserTests: XCTestCase {
 
   func testEveryCallEndsAndOnlyRunningPodsAnswerUnderRandomFaults() throws {
     try LongRun.require()
-    for seed in UInt64(1)...LongRun.choose(quick: 2, long: 8) {
+    for seed in UInt64(1)...LongRun.choose(quick: 2, sample: 2, long: 8) {
       var draws = Draws(seed: seed, .plan, 0)
       var losses: [(zone: Int, from: Int64, to: Int64)] = []
       let faults = (0..<4).map { _ -> String in

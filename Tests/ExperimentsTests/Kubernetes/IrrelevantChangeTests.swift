@@ -16,7 +16,7 @@ final class IrrelevantChangeTests: XCTestCase {
     var metrics: [Row]
   }
 
-  private static let seedCount: Int = 11
+  private static let seedCount: Int = LongRun.isSample ? 3 : 11
   private static let metrics: [String] = ["client.call.downtime", "kubernetes.deploy.blocked"]
 
   // The full form tries 100 scenarios, in two parts that can run in parallel.

@@ -42,7 +42,7 @@ final class KubernetesRunTests: XCTestCase {
   /// The run itself checks that a pod is bound once, and not evicted before its toleration ends.
   func testPodsConvergeAndInvariantsHoldUnderRandomFaults() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, long: 6)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 2, long: 6)) { draws in
       let keys = """
         "nodeGrace": "15s", "toleration": "\(draws.pick([0, 10]))s", "serviceAccounts": false,
         "balancer": "\(draws.pick(["nearest", "any", "dns"]))", "probes": false,

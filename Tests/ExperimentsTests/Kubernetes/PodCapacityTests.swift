@@ -106,7 +106,7 @@ final class PodCapacityTests: XCTestCase {
   /// Saturated pods call for 3, 5 and 8 replicas, and a new pod counts only after a whole window.
   func testTheAutoscalerTakesAStepInEverySecondPeriod() throws {
     try LongRun.require()
-    try forEverySeed(LongRun.choose(quick: 1, long: 6)) { seed in
+    try forEverySeed(LongRun.choose(quick: 1, sample: 1, long: 6)) { seed in
       let outcome = try run(
         for: 130,
         "{ name: shop, replicas: 2, podRate: 1/s, maxReplicas: 8, targetUtilization: 70% }",
@@ -119,7 +119,7 @@ final class PodCapacityTests: XCTestCase {
   /// After a refusal of 30 s, a real scheduler asked for its Lease 23 s after the API had returned.
   func testARestartedSchedulerWaitsForItsCaches() throws {
     try LongRun.require()
-    try forEverySeed(LongRun.choose(quick: 1, long: 6)) { seed in
+    try forEverySeed(LongRun.choose(quick: 1, sample: 1, long: 6)) { seed in
       let outcome = try run(
         for: 110, "{ name: shop, replicas: 1 }", load: "arrivals: { fixed: 1/m }",
         "faults: [{ at: 10s, for: 27s, kind: crash, process: apiServer, target: a }]", seed: seed)

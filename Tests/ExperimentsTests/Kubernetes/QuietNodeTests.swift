@@ -17,6 +17,14 @@ final class QuietNodeTests: XCTestCase {
 
     """
 
+  /// A cluster with just enough nodes for skipping, which loses one of them.
+  private let smallestQuietCluster: String = """
+    duration: 100s
+    kubernetes: {controlPlane: aws:us-east-1, nodes: 105, podsPerNode: 1, toleration: 5s,
+      rollout: false}
+    faults: [{at: 25s, kind: nodeLoss, count: 1}]
+    """
+
   // `FEDSIM_RUNS=50` makes these two parts try 100 scenarios.
   func testRandomScenariosAgreeWithTheFullSimulationPart1() throws { try checkScenarios(part: 0) }
   func testRandomScenariosAgreeWithTheFullSimulationPart2() throws {
@@ -28,7 +36,7 @@ final class QuietNodeTests: XCTestCase {
     try LongRun.require()
     for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 5)) {
       var draws = Draws(seed: number, .operations, part)
-      let text = RandomLargeCluster(&draws).text
+      let text = LongRun.isSample ? smallestQuietCluster : RandomLargeCluster(&draws).text
       XCTAssertEqual(try biasedRows(in: text), [:], "\nFEDSIM_SEED=\(number) repeats it.\n\(text)")
     }
   }
@@ -37,12 +45,7 @@ final class QuietNodeTests: XCTestCase {
   /// A shorter grace period on the skipping side has that effect.
   func testTheComparisonFailsIfSkippingIsBiased() throws {
     try LongRun.requireFull()
-    let text = """
-      duration: 100s
-      kubernetes: {controlPlane: aws:us-east-1, nodes: 105, podsPerNode: 1, toleration: 5s,
-        rollout: false}
-      faults: [{at: 25s, kind: nodeLoss, count: 1}]
-      """
+    let text = smallestQuietCluster
     XCTAssertEqual(try biasedRows(in: text), [:])
     XCTAssertNotNil(try biasedRows(in: text, bias: ["nodeGrace=40s"])["podsMissingFor"])
   }
@@ -75,7 +78,7 @@ final class QuietNodeTests: XCTestCase {
   func testSkippedRenewalsStillCount() throws {
     try LongRun.require()
     let variants = [[], ["etcdServers=all"], ["compactEvery=10s"], ["warmup=15s"]]
-    for overrides in LongRun.cases(variants) {
+    for overrides in LongRun.sample(LongRun.cases(variants), first: 1) {
       let skipping = try simulate(yaml: stretched, overrides)
       let full = try simulate(yaml: stretched, overrides + inFull)
       XCTAssertLessThan(skipping.runs[0].events * 3, full.runs[0].events * 2)

@@ -90,7 +90,7 @@ final class ReplicaGroupTests: XCTestCase {
 
   func testTheLossIsWhatThePrimaryLacksAndOnlyAPersonLosesConfirmedWrites() {
     var (losses, safePromotions) = (0, 0)
-    forEverySeed(count: LongRun.choose(quick: 40, long: 400)) { draws in
+    forEverySeed(count: LongRun.choose(quick: 40, sample: 40, long: 400)) { draws in
       var plan = ServicePlan(name: "db", namespace: "default", backends: [])
       plan.replication = draws.pick(ServicePlan.Replication.allCases)
       plan.failoverTime = .seconds(2)

@@ -41,10 +41,13 @@ final class SlowDatabaseTests: XCTestCase {
 
   func testSlowerLinksAndDisksNeverShortenTheDowntimeAndCostTheLock() throws {
     try LongRun.require()
-    let steps = [10, 100, 400, 1_000, 2_500, 6_000, 12_000, 24_000]
+    let steps =
+      LongRun.isSample
+      ? [100, 2_500, 24_000] : [10, 100, 400, 1_000, 2_500, 6_000, 12_000, 24_000]
+    let cases = [(slowLinks, 1), (slowLinks, 3), (slowDisks, 1), (slowDisks, 3)]
     try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 20)) { draws in
       let seed = draws.next()
-      for (slow, replicas) in [(slowLinks, 1), (slowLinks, 3), (slowDisks, 1), (slowDisks, 3)] {
+      for (slow, replicas) in LongRun.sample(cases, every: 3) {
         var longest = 0.0
         for step in steps {
           let outcome = try simulate(yaml: scenario(slow(step), replicas: replicas), seed: seed)
@@ -67,7 +70,7 @@ final class SlowDatabaseTests: XCTestCase {
 
   func testALockIsRegainedSoonAfterPacketLossEnds() throws {
     try LongRun.require()
-    for seed: UInt64 in 1...4 {
+    for seed: UInt64 in LongRun.sample(1...4, first: 1) {
       let faults = ["b", "c"].map { "linkLoss, between: [a, \($0)], loss: 95%" }
       let outcome = try simulate(
         yaml: scenario(faults, replicas: 1), [#"kubernetes.controlPlane={ "b": 3 }"#], seed: seed)
@@ -132,7 +135,8 @@ final class SlowDatabaseTests: XCTestCase {
   /// A write reaches the distant standby 75 ms after it was made, and is acknowledged after 3 ms.
   func testOnlyAPersonPromotesAStandbyThatLacksWrites() throws {
     try LongRun.require()
-    for (kubernetes, kind) in [(separate, "primary"), (stretched, "primary"), (stretched, "lock")] {
+    let cases = [(separate, "primary"), (stretched, "primary"), (stretched, "lock")]
+    for (kubernetes, kind) in LongRun.sample(cases, first: 1) {
       let automatic = try simulate(yaml: metro(kubernetes, "replication: \(kind)", rate: 200))
       XCTAssertGreaterThan(automatic.seconds(.callDowntime, .value), 85, kind)
       let manual = try simulate(
@@ -140,7 +144,7 @@ final class SlowDatabaseTests: XCTestCase {
       XCTAssertEqual(manual.seconds(.callDowntime, .value), 70, accuracy: 1, kind)
       XCTAssertEqual(manual.sum(.dataLostWrites), 14, accuracy: 2, kind)
     }
-    for seed: UInt64 in 1...4 {
+    for seed: UInt64 in LongRun.sample(1...4, first: 1) {
       let text = metro(stretched, "replication: primary, promoteAfter: 70s", rate: 1)
       XCTAssertEqual(
         try simulate(yaml: text, seed: seed).seconds(.callDowntime, .value), 70, accuracy: 6)

@@ -28,7 +28,7 @@ final class UserMechanismTests: XCTestCase {
 
   func testAKeptConnectionEndsOnlyAsItsProtocolSays() throws {
     try LongRun.require()
-    try forEverySeed(LongRun.choose(quick: 1, long: 5)) { seed in
+    try forEverySeed(LongRun.choose(quick: 1, sample: 1, long: 5)) { seed in
       func run(_ kind: String) throws -> Outcome {
         let load = ", inCluster: true, connection: \(kind), connectionCount: 60"
         return try simulate(
@@ -70,7 +70,7 @@ final class UserMechanismTests: XCTestCase {
 
   func testAPrimaryWithALockNeedsTheAPIButNoGracePeriod() throws {
     try LongRun.require()
-    try forEverySeed(LongRun.choose(quick: 1, long: 5)) { seed in
+    try forEverySeed(LongRun.choose(quick: 1, sample: 1, long: 5)) { seed in
       let outage = "faults: [{ at: 10s, for: 50s, kind: crash, process: apiServer, target: a }]"
       func downtime(_ kind: String, _ faults: String) throws -> Double {
         let yaml = scenario(

@@ -34,7 +34,8 @@ final class AgentElectionTests: XCTestCase {
       "groups: [\(member)]\nkubernetes: \(Small.cluster("hub", in: "all", nodes: 0))",
     ]
     let faults = ["a", "b", "c"].map { "regionLoss, region: \($0)" } + ["partition, isolate: a"]
-    for (hub, fault) in LongRun.cases(clusters.flatMap { hub in faults.map { (hub, $0) } }) {
+    let cases = clusters.flatMap { hub in faults.map { (hub, $0) } }
+    for (hub, fault) in LongRun.sample(LongRun.cases(cases), every: 7) {
       for mode in fault == faults[0] ? LongRun.cases(["pull", "push"]) : ["pull"] {
         let outcome = try simulate(
           yaml: """

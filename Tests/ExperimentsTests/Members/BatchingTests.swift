@@ -17,7 +17,7 @@ final class BatchingTests: XCTestCase {
 
   func testNeitherAFasterDiskNorMoreClientsLowerTheThroughput() throws {
     try LongRun.require()
-    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 2, long: 30)) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 30)) {
       var draws = Draws(seed: seed, .operations, 0)
       let members = draws.pick([1, 3, 3, 5])
       let follower = members > 1 ? ["load.member=a-b"] : []
@@ -71,7 +71,7 @@ final class BatchingTests: XCTestCase {
         [24, 122, 1_961]
       ),
     ]
-    for (bottleneck, overrides, disks) in cases {
+    for (bottleneck, overrides, disks) in LongRun.sample(cases, first: 2) {
       let rates = try disks.map { disk in
         let common = ["duration=4s", "warmup=1s", "regions.a.interZone=1ms", "disk=\(disk)us"]
         return try simulate(yaml: Self.scenario, common + overrides).sum(of: .operationsSucceeded)

@@ -22,7 +22,7 @@ final class GitOpsPodTests: XCTestCase {
 
   func testAControllerIsReplacedAsItsKindOfWorkloadIs() throws {
     try LongRun.require()
-    try forEverySeed(3) { seed in
+    try forEverySeed(LongRun.isSample ? 1 : 3) { seed in
       let argo = try loseZone(under: "argocd", seed: seed)
       XCTAssertEqual(argo.seconds(.deployBlocked, .value), 490, accuracy: 15)
       // The pod is not one of the application's, which are replaced after their toleration.
@@ -56,7 +56,7 @@ final class GitOpsPodTests: XCTestCase {
 
   func testAPipelineNeverPromotesAVersionThatIsNotHealthy() throws {
     try LongRun.require()
-    try forEverySeed(LongRun.choose(quick: 1, long: 8)) { seed in
+    try forEverySeed(LongRun.choose(quick: 1, sample: 1, long: 8)) { seed in
       for tool in ownControllers {
         let outcome = try Small.run(
           "gitops: { tool: \(tool), webhook: true, wave: 1, skipAfter: 1s }", for: 40,

@@ -66,7 +66,7 @@ final class GitOpsRunTests: XCTestCase {
 
   func testAProgressiveSyncStopsOnlyAtAClusterThatHasNoticedTheCommit() throws {
     try LongRun.require()
-    for seed in UInt64(1)...LongRun.choose(quick: 1, long: 8) {
+    for seed in UInt64(1)...LongRun.choose(quick: 1, sample: 2, long: 8) {
       let outcome = try Small.run(
         "gitops: { tool: argocd, interval: 1s, wave: 1 }", for: 70,
         steps: "{ at: 3s, do: updateDeployment, defect: unready }", seed: seed)

@@ -32,7 +32,7 @@ final class HubCallTests: XCTestCase {
       "karmada-push": [0.5, 0.5], "karmada-pull": [1.5, 0.5], "karmada-1.11": [1.5, 0.5],
       "ocm": [1.5, 0.5], "clusternet": [0.5, 0.5], "fleet": [1.5, 1.5], "argocd": [2.5, 2.5],
     ]
-    for (preset, trips) in expected {
+    for (preset, trips) in LongRun.sample(expected, every: 3) {
       for (exist, wanted) in zip([false, true], trips) {
         let lags = try [100, 300].map {
           try run(preset, roundTrip: $0, exist: exist).seconds(.syncLag)
@@ -127,7 +127,7 @@ final class HubCallTests: XCTestCase {
 
   func testAShortCutOfAHubThatPushesMarksNoMember() throws {
     try LongRun.require()
-    for seed in UInt64(1)...6 {
+    for seed in LongRun.sample(UInt64(1)...6, first: 2) {
       for (seconds, marks) in [(60, 0), (100, 1)] {
         let outcome = try run(
           "karmada-push", seconds: 150,

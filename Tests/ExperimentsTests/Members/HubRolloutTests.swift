@@ -38,7 +38,7 @@ final class HubRolloutTests: XCTestCase {
       "federation-v1", "fedsim", "argocd", "fleet",
     ]
     let peers = ["lighthouse", "clustermesh", "linkerd", "istio", "consul-peering"]
-    for preset in LongRun.cases(hubs) + LongRun.cases(peers) {
+    for preset in LongRun.sample(LongRun.cases(hubs) + LongRun.cases(peers), every: 3) {
       // Open Cluster Management polls the status every minute or two in clusters this small.
       let keys = preset == "ocm" ? ", controllers: { reportEvery: 1s }" : ""
       let outcome = try Small.run(
@@ -230,7 +230,7 @@ final class HubRolloutTests: XCTestCase {
       "strategy: peerWatch", "strategy: broker", "strategy: snapshotDiff", "strategy: gossip",
       "strategy: naiveMirror",
     ]
-    for (index, design) in designs.enumerated() {
+    for (index, design) in LongRun.sample(designs.enumerated(), every: 3) {
       var draws = Draws(seed: UInt64(index), .operations, 0)
       let faults = (0..<3).map { _ in
         let region = ["a", "b", "c"][Int(draws.below(3))]

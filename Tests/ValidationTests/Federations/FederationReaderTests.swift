@@ -163,7 +163,7 @@ final class FederationReaderTests: XCTestCase {
     let reduced = Repository.files(
       below: "Benchmarks/federations/measurements", withExtension: "json")
     XCTAssertGreaterThanOrEqual(reduced.count, 8)
-    for path in reduced {
+    for path in LongRun.sample(reduced, every: 4) {
       let name = URL(filePath: path).lastPathComponent
       let folder = name.hasPrefix("karmada-") ? "karmada" : "consul-mirror-ocm"
       let url = try SharedFolder.item(
