@@ -110,10 +110,8 @@ final class AwkwardNameTests: XCTestCase {
         let current = "\(folder)/\(AwkwardText.fileName(&draws)).json"
         try write(scenario(regions: regions, group: AwkwardText.name(&draws), &draws), to: current)
         let saved = "\(folder)/\(AwkwardText.fileName(&draws))"
-        let words =
-          ["plan", "--current", current, "--save", saved, "--rate", "3"]
-          + (LongRun.isSample
-            ? ["--survive", "zone", "--client-timeout", "2s", "--outage", "20s"] : [])
+        var words = ["plan", "--current", current, "--save", saved, "--rate", "3"]
+        if LongRun.isSample { words += ["--survive", "zone", "--client-timeout", "2s"] }
         try publish(words, as: "plan", Self.documents, in: folder + "/out")
         try FormatChecker.check(folder + "/out")
         let command = try XCTUnwrap(read(folder + "/out/plan.text").split(separator: "\n").last)

@@ -20,7 +20,7 @@ final class EarlierReleaseTests: XCTestCase {
 
   func testCommandsKeepTheirExitCodesKeysAndColumns() throws {
     for release in try releases() {
-      try run(release, only: { _ in true }) { folder in
+      try run(release) { folder in
         try checkKeysAndColumns(in: folder, of: release.lastPathComponent)
         guard release.lastPathComponent == "0f295fa7" else { return }
         // This release's commands write every kind of file, and each must record its version.
@@ -130,13 +130,13 @@ final class EarlierReleaseTests: XCTestCase {
   /// Runs `commands.txt` in a copy of `release`, and passes the copy to `check`. In CI's sample,
   /// plans for Kubernetes in several regions get `--quick`.
   private func run(
-    _ release: URL, only isNeeded: (String) -> Bool,
+    _ release: URL, only isNeeded: ((String) -> Bool)? = nil,
     check: (String) throws -> Void
   ) throws {
     let programs = try Programs.release()
     try withFolder { folder in
       _ = try programs.run("cp -R '\(release.path)'/. . && chmod -R u+w . && mkdir out", in: folder)
-      for (status, released) in try commandLines(in: folder) where isNeeded(released) {
+      for (status, released) in try commandLines(in: folder) where isNeeded?(released) ?? true {
         let isQuick = LongRun.isSample && released.contains(/^fedsim plan --users \S*,.*--nodes/)
         let command = isQuick ? released + " --quick" : released
         let result = try programs.run("REPO='\(Repository.root.path)'; \(command)", in: folder)

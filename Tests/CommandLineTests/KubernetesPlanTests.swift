@@ -40,28 +40,20 @@ final class KubernetesPlanTests: XCTestCase {
         "fedsim run plan/flux/lose-us-east-2.json --set services.1.promoteAfter=\(time)", in: folder
       )
       XCTAssertEqual(late.status, 0, late.output)
-      // In CI's sample, the budget is the one case of a plan that nothing passes.
-      guard !LongRun.isSample else { return }
       let lossless = try PrintedPlan(request + " --rpo 0", in: folder)
       XCTAssertNil(lossless.winner)
       XCTAssertTrue(lossless.verdict.contains("--database quorum"), lossless.verdict)
     }
   }
 
-  private static let small: String = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
-
-  func testAPromotionThatWouldMeetTheRTOIsNamed() throws {
-    try LongRun.requireFull()
+  func testAPromotionOrARoutingThatWouldMeetTheRTOIsNamed() throws {
     try withFolder { folder in
+      let small = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
+      let smaller = LongRun.isSample ? "--nodes 3 --rate 2 --control-plane managed" : ""
       let late = try answer(
-        "\(Self.small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
+        "\(small) \(smaller) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
       XCTAssertTrue(late.contains("flux would pass with a promotion within 90 s"), late)
-    }
-  }
-
-  func testARoutingThatWouldMeetTheRTOIsNamed() throws {
-    try withFolder { folder in
-      let routed = try PrintedPlan("\(Self.small) --survive zone --rto 40s", in: folder)
+      let routed = try PrintedPlan("\(small) --survive zone --rto 40s", in: folder)
       XCTAssertEqual(routed.winner, "one-region")
       for words in ["`routing: local`", "no database"] {
         XCTAssertTrue(routed.verdict.contains(words), routed.verdict)
