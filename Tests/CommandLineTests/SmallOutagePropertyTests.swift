@@ -24,7 +24,7 @@ final class SmallOutagePropertyTests: XCTestCase {
         (180, "--database primary --promote-after 2m"),
         (150, "--database lock --survive zone"),
       ])
-      // CI's sample is the first request that needs only one region.
+      // CI's sample searches the seeds for one winner of a request that needs only one region.
       let isSmall = regions.count == 1 && application.contains("--survive zone")
       if LongRun.isSample, winners > 0 || !isSmall { continue }
       let options =

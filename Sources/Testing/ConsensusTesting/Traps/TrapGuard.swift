@@ -257,10 +257,12 @@ struct RunTimeout: Error {
     /// Docker's default seccomp profile denies `unshare`. It allows `close_range`, which can
     /// unshare the table from Linux 5.9 on, and closes nothing if no descriptor is in its range.
     private static func unshareFileTable() -> Bool {
-      let (closeRangeCall, closeRangeUnshare, unusedDescriptor) = (436, 2, Int(Int32.max))
-      let cloneFiles: Int32 = 0x400
-      return systemCall(closeRangeCall, unusedDescriptor, unusedDescriptor, closeRangeUnshare) == 0
-        || unshare(cloneFiles) == 0
+      let closeRange = 436  // SYS_close_range
+      let closeRangeUnshare = 2  // CLOSE_RANGE_UNSHARE
+      let cloneFiles: Int32 = 0x400  // CLONE_FILES
+      let unused = Int(Int32.max)
+      if systemCall(closeRange, unused, unused, closeRangeUnshare) == 0 { return true }
+      return unshare(cloneFiles) == 0
     }
 
     func setInterrupted(_ flag: Bool) { unsafe exitState.pointee.isInterrupted = flag }
