@@ -172,14 +172,6 @@ let package = Package(
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
         "Results", "Plans", "ControlPlane", "YAML",
       ]),
-    // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
-    // scenario with its call graph from them.
-    library(
-      "ClusterImport", on: "Scenarios", .unoptimized,
-      needs: [
-        "Text", "JSON", "YAML", "Paste", "SimKernel", "Regions", "ControlPlane", "Plans",
-        "ScenarioFormat",
-      ]),
     // The search for promising layouts by quorum arithmetic.
     library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
     // The planners for etcd and Kubernetes, which generate scenarios and check their results
@@ -268,19 +260,28 @@ let package = Package(
         "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
-    // The worker pool, batches of runs, shards and the cache of kept runs, independent of the
-    // command line.
+    // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
+    // scenario with its call graph from them.
     library(
-      "Runner", on: "Programs", .unoptimized,
-      needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
+      "ClusterImport", on: "Tools", .unoptimized,
+      needs: [
+        "Text", "JSON", "YAML", "Paste", "SimKernel", "Regions", "ControlPlane", "Plans",
+        "ScenarioFormat",
+      ]),
     // Following one request or election of a run, and turning its events into a diagram.
     library(
-      "Tracing", on: "Programs", .unoptimized,
+      "Tracing", on: "Tools", .unoptimized,
       needs: [
         "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "KeyValue", "Federation",
         "ControlPlane", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
         "Reporting",
       ]),
+
+    // The worker pool, batches of runs, shards and the cache of kept runs, independent of the
+    // command line.
+    library(
+      "Runner", on: "Programs", .unoptimized,
+      needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
     // The everyday commands: argument parsing and output.
     library(
       "Commands", on: "Programs", .unoptimized,
@@ -340,10 +341,9 @@ let package = Package(
       needs: [
         "ScenarioFormat", "JSON", "Plans", "Federation", "SimKernel", "Regions", "Results",
         "ControlPlane", "TestSupport",
-      ],
-      exclude: ["Fixtures"]),
+      ], exclude: ["Fixtures"]),
     tests(
-      "ImportTests",
+      "ClusterImportTests",
       needs: [
         "ClusterImport", "YAML", "JSON", "Plans", "ScenarioFormat", "SimKernel", "TestSupport",
         "Results", "SimulationSupport",
