@@ -174,14 +174,6 @@ let package = Package(
       ]),
     // The search for promising layouts by quorum arithmetic.
     library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
-    // The planners for etcd and Kubernetes, which generate scenarios and check their results
-    // against requirements.
-    library(
-      "Topologies", on: "Scenarios", .unoptimized,
-      needs: [
-        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text",
-        "Plans", "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation",
-      ]),
     // The changes that `--advise` tries and the judgment of their effects; the names of real flags
     // and fields.
     library(
@@ -195,8 +187,7 @@ let package = Package(
     library(
       "Reporting", on: "Reports", .unoptimized,
       needs: [
-        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Topologies",
-        "LayoutSearch", "Advice",
+        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Advice",
       ]),
 
     // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
@@ -260,6 +251,15 @@ let package = Package(
         "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
+    // `fedsim plan` for etcd and for Kubernetes, which generates scenarios, checks their results
+    // against requirements, and reports on them.
+    library(
+      "Planning", on: "Tools", .unoptimized,
+      needs: [
+        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text", "Plans",
+        "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation", "Reporting",
+        "Advice",
+      ]),
     // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
     // scenario with its call graph from them.
     library(
@@ -287,7 +287,7 @@ let package = Package(
       "Commands", on: "Programs", .unoptimized,
       needs: [
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
-        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
+        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Planning",
         "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
         "Tracing",
       ]),
@@ -349,9 +349,9 @@ let package = Package(
         "Results", "SimulationSupport",
       ]),
     tests(
-      "TopologiesTests",
+      "PlanningTests",
       needs: [
-        "Topologies", "Experiments", "Plans", "Regions", "Results", "ScenarioFormat", "SimKernel",
+        "Planning", "Experiments", "Plans", "Regions", "Results", "ScenarioFormat", "SimKernel",
         "Statistics", "TestSupport", "SimulationSupport",
       ]),
     tests(
@@ -369,7 +369,7 @@ let package = Package(
       exclude: ["testdata"]),
     tests(
       "PagesTests",
-      needs: ["Reporting", "Results", "ScenarioFormat", "SimulationSupport", "TestSupport"]),
+      needs: ["Reporting", "Planning", "Results", "SimulationSupport", "TestSupport"]),
     tests(
       "ConformanceTests", needs: ["Conformance", "RaftCore", "RaftText", "TestSupport"],
       exclude: ["Scripts"]),

@@ -1,3 +1,4 @@
+import FedsimPlanning
 import FedsimReporting
 import FedsimResults
 import FedsimRunner

@@ -1,7 +1,7 @@
+import FedsimPlanning
 import FedsimResults
 import FedsimScorecards
 import FedsimTestSupport
-import FedsimTopologies
 import XCTest
 
 @testable import FedsimReporting

@@ -1,10 +1,10 @@
+import FedsimPlanning
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimSimulationSupport
-import FedsimTopologies
 import XCTest
 
 /// Small simulations that all tests of pages share.

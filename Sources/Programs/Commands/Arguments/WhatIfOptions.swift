@@ -1,9 +1,9 @@
 import FedsimJSON
+import FedsimPlanning
 import FedsimPlans
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 /// The options with which commands describe a cluster, and the loss of a region or zone, without
 /// a scenario file.

@@ -1,9 +1,9 @@
+import FedsimPlanning
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimText
-import FedsimTopologies
 
 /// `fedsim plan`: finds the layout that best meets the user's requirements.
 struct PlanCommand: Subcommand {

@@ -1,10 +1,10 @@
 import FedsimClusterImport
+import FedsimPlanning
 import FedsimRegions
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 /// `fedsim import`: writes a scenario from the output of a cluster's own tools.
 struct ImportCommand: Subcommand {

@@ -1,10 +1,10 @@
 import FedsimControlPlane
+import FedsimPlanning
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimScorecards
 import FedsimSimKernel
-import FedsimTopologies
 
 /// The options of `fedsim plan` that apply only to a plan for Kubernetes.
 struct KubernetesPlanningOptions: Sendable {

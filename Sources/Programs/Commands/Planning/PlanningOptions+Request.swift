@@ -1,9 +1,9 @@
+import FedsimPlanning
 import FedsimPlans
 import FedsimRegions
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
-import FedsimTopologies
 
 // Reads the files that the options name, and resolves the names of sites.
 extension PlanningOptions {

@@ -1,7 +1,7 @@
+import FedsimPlanning
 import FedsimPlans
 import FedsimScenarioFormat
 import FedsimSimKernel
-import FedsimTopologies
 
 /// The options of `fedsim plan` that describe the users, the requirements and the prices.
 struct PlanningOptions: Sendable {

@@ -61,7 +61,7 @@ extension QueueKind {
 }
 
 /// A period in which work was offered faster than it was completed.
-struct Overload {
+package struct Overload {
   /// The offered and the completed rate, in thousandths of a request or change per second. They are
   /// from the run with the median offered rate.
   let offered: Int64
@@ -138,7 +138,7 @@ struct Overload {
   }
 
   /// Formats a rate given in thousandths per second as a number per second: "1.6", "17,100".
-  static func rateText(_ thousandths: Int64) -> String {
+  package static func rateText(_ thousandths: Int64) -> String {
     thousandths < 100_000
       ? PlainNumber.number(thousandths, per: 1_000) : ((thousandths + 500) / 1_000).grouped
   }

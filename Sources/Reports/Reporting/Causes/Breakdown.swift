@@ -4,7 +4,7 @@ import FedsimScorecards
 import FedsimText
 
 /// A measured quantity, divided into parts that add up to it. It is the evidence for a cause.
-struct Breakdown {
+package struct Breakdown {
   struct Part {
     /// The label in tables and charts.
     var title: String
@@ -27,7 +27,7 @@ struct Breakdown {
   }
 
   /// The row of the scorecard that the breakdown explains.
-  let row: ScoreRow
+  package let row: ScoreRow
   /// A clause that the total time completes, or else the noun for what is counted.
   let subject: String
   let unit: ScoreRow.Unit
@@ -92,7 +92,7 @@ struct Breakdown {
   }
 
   /// The cause to name. It has no setting if it gains little, or if two waits end together.
-  var cause: RootCause {
+  package var cause: RootCause {
     guard let rival else {
       let isSlight = !isStillBlocked && gain < total / 20
       return isSlight ? RootCause(parts[main].cause.text, nil) : parts[main].cause

@@ -4,15 +4,15 @@ import FedsimSimKernel
 
 /// The causes of one design's poor figures. Each is the largest part of a measured breakdown, and a
 /// figure without a breakdown gets no cause.
-struct MeasuredCauses {
+package struct MeasuredCauses {
   @Indirect var outcome: Outcome
   let card: Scorecard
   /// The breakdowns of the harms and of high latency, the most serious first.
   private(set) var allBreakdowns: [Breakdown] = []
   /// The first of them for each main cause.
-  private(set) var breakdowns: [Breakdown] = []
+  package private(set) var breakdowns: [Breakdown] = []
 
-  init(_ outcome: Outcome, _ card: Scorecard) {
+  package init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
     let slow: [(ScoreRow, Int64)] = [
       (.callMedian, 20_000_000), (.writeMedian, 20_000_000), (.updateMedian, 20_000_000),
@@ -37,7 +37,7 @@ struct MeasuredCauses {
   }
 
   /// Returns the words that give the main cause of `row`; nil if no cause was measured.
-  func reason(for row: ScoreRow) -> Reason? {
+  package func reason(for row: ScoreRow) -> Reason? {
     if card[row]?.isUnanswered == true { return nil }
     if card[row]?.value == nil { return row == .dataLoss ? nil : events.unfinishedRollout }
     if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),

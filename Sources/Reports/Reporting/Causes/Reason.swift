@@ -2,9 +2,9 @@ import FedsimResults
 import FedsimScorecards
 
 /// The end of a sentence that gives the cause of its figure.
-struct Reason: Equatable {
+package struct Reason: Equatable {
   /// The words, such as "mainly because of the partition".
-  let brief: String
+  package let brief: String
   /// The same with the cause's part of the figure, and with its setting.
   let detailed: String
   /// The cause; nil if it is not that of a breakdown.

@@ -2,11 +2,11 @@ import FedsimJSON
 import FedsimResults
 
 /// A cause of a poor result, such as high latency, and the setting that controls it.
-struct RootCause: Equatable {
+package struct RootCause: Equatable {
   /// A noun phrase, such as "the round trip to the leader".
   var text: String
   /// The setting whose timer or limit was running, and its service if it belongs to one.
-  var setting: Setting?
+  package var setting: Setting?
   let service: String
   /// A shorter phrase for the verdict; nil if `text` serves there too.
   var brief: String?
@@ -64,7 +64,9 @@ struct RootCause: Equatable {
 
   /// Returns the text followed by the setting, with its value if the outcome has one. A duration is
   /// given in `scale`, so that its sentence has only one unit. A `note` comes before the setting.
-  func textWithSetting(in outcome: Outcome, scale: Quantity.Scale? = nil, after note: String? = nil)
+  package func textWithSetting(
+    in outcome: Outcome, scale: Quantity.Scale? = nil, after note: String? = nil
+  )
     -> String
   {
     let notes = [note, settingWithValue(in: outcome, scale: scale)].compactMap(\.self)

@@ -3,7 +3,7 @@ import FedsimScorecards
 import FedsimText
 
 /// The chart of what a headline is about: what works during an outage, or the replication lag.
-struct StoryChart {
+package struct StoryChart {
   private struct Curve {
     /// The name of the design or cluster, and that of the region; either can be empty.
     var owner: String
@@ -19,7 +19,7 @@ struct StoryChart {
   private var groups: [(title: String, curves: [Curve])] = []
 
   /// Fails if nothing failed and replication does not lag, or if all designs fare alike.
-  init?(_ outcomes: [Outcome], _ causes: [MeasuredCauses]) {
+  package init?(_ outcomes: [Outcome], _ causes: [MeasuredCauses]) {
     guard !outcomes.contains(where: \.runs.isEmpty) else { return nil }
     let harms = causes.flatMap(\.card.harms)
     let loads = outcomes[0].labelValues(.load, of: .callsOffered)
@@ -104,7 +104,7 @@ struct StoryChart {
   }
 
   /// Returns the share of successes of each region that has failures, the worst first.
-  static func successes(in run: SeedResult, ofCalls: Bool) -> [SeriesRecord] {
+  package static func successes(in run: SeedResult, ofCalls: Bool) -> [SeriesRecord] {
     var all = run.series.filter { $0.metric == .callOKRatio }
     let commands = run.series.filter { $0.metric == .apiCommands }
     if !ofCalls, !commands.isEmpty {
@@ -203,7 +203,7 @@ struct StoryChart {
 
   /// The charts for a web page: one of the first thing that is measured for each design, or of
   /// each such thing for a single scenario.
-  var pageCharts: [ReportBlock] {
+  package var pageCharts: [ReportBlock] {
     let (duration, axis) = (Double(max(1, outcomes.longestDuration)), lagAxis)
     let ticks =
       isLag

@@ -1,12 +1,12 @@
 import FedsimResults
 
 /// The horizontal axis of simulated time, from 0 to the end of a run.
-struct TimeAxis {
+package struct TimeAxis {
   /// Nanoseconds at the right end.
   let duration: Int64
   let columns: Int
 
-  init(duration: Int64, columns: Int) {
+  package init(duration: Int64, columns: Int) {
     (self.duration, self.columns) = (Swift.max(1, duration), columns)
   }
 
@@ -42,7 +42,7 @@ struct TimeAxis {
   }
 
   /// Ticks at the smallest round step that is at least eight columns wide.
-  var ticks: [AxisTick] {
+  package var ticks: [AxisTick] {
     let unit = unit
     let step = LogAxis.roundNumbers.first { step in
       Int128(step) * Int128(unit.size) * Int128(columns - 1) >= 8 * Int128(duration)

@@ -2,7 +2,7 @@ import FedsimText
 
 /// Draws a diagram as SVG, with time running downward to scale. The steps are explained in a column
 /// beside the lanes, because many of them happen at nearly the same time.
-struct PageDiagram {
+package struct PageDiagram {
   /// A part of the time axis that is drawn to scale.
   private struct Section {
     var period: ClosedRange<Int64>

@@ -83,7 +83,7 @@ enum OpenMetrics {
 
 /// Returns `value / unit` as an exact decimal number, such as "0.0425". `unit` must be a power of
 /// ten.
-func decimal(_ value: Int64, per unit: Int64) -> String {
+package func decimal(_ value: Int64, per unit: Int64) -> String {
   let (whole, rest) = value.magnitude.quotientAndRemainder(dividingBy: unit.magnitude)
   let digits = String(String(unit + Int64(rest)).dropFirst())
   return NumberText.trimmed((value < 0 ? "-" : "") + "\(whole).\(digits)")

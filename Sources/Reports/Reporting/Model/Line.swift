@@ -1,7 +1,7 @@
 import FedsimText
 
 /// The meaning of a piece of text, which determines its color.
-enum Style: Hashable, Sendable {
+package enum Style: Hashable, Sendable {
   case plain
   case title
   /// One of the scenarios or curves, from 0.
@@ -21,22 +21,22 @@ enum Style: Hashable, Sendable {
 }
 
 /// Text in one style: a part of a line, or a table cell.
-struct Span: Equatable, Sendable {
+package struct Span: Equatable, Sendable {
   var text: String
   var style: Style
 
-  init(_ text: String, _ style: Style = .plain) {
+  package init(_ text: String, _ style: Style = .plain) {
     self.text = text
     self.style = style
   }
 }
 
 /// One line of a report.
-struct Line: Equatable, Sendable {
+package struct Line: Equatable, Sendable {
   var spans: [Span]
 
   init(_ spans: [Span] = []) { self.spans = spans }
-  init(_ text: String, _ style: Style = .plain) { spans = [Span(text, style)] }
+  package init(_ text: String, _ style: Style = .plain) { spans = [Span(text, style)] }
 
   static let blank = Line()
 

@@ -10,44 +10,67 @@ package struct Report {
   var cover: () -> PageCover
   var sections: [ReportSection]
 
+  package init(cover: @escaping () -> PageCover, sections: [ReportSection]) {
+    self.cover = cover
+    self.sections = sections
+  }
+
 }
 
 /// The parts of an HTML report that come before and after its sections.
-struct PageCover {
+package struct PageCover {
   var title: String
   /// The line under the title; empty for none.
-  var subtitle: String = ""
+  var subtitle: String
   /// The compared scenarios, whose letters and colors the rest of the page uses.
-  var legend: [BadgedName] = []
+  var legend: [BadgedName]
   /// Problems that a reader must see first, such as an interruption.
-  var alerts: [String] = []
+  var alerts: [String]
   /// The opening sentence, followed by the paragraphs that come after the tiles.
   var summary: [String]
   /// Whether the opening sentence is a short verdict, which is emphasized.
-  var isLeadEmphasized: Bool = false
-  var tiles: [KeyFigureTile] = []
+  var isLeadEmphasized: Bool
+  var tiles: [KeyFigureTile]
   /// The pictures and lists between the tiles and the further paragraphs.
-  var pictures: [ReportBlock] = []
+  var pictures: [ReportBlock]
   /// The result of the scenarios' expectations; nil if they have none. A failure is shown as an
   /// alert. A success is shown only in the footer, because a scenario that passes may still have
   /// downtime.
   var verdict: (text: String, hasPassed: Bool)?
   /// The paragraphs of small print at the end of the page.
-  var footer: [String] = []
+  var footer: [String]
+
+  package init(
+    title: String, subtitle: String = "", legend: [BadgedName] = [], alerts: [String] = [],
+    summary: [String], isLeadEmphasized: Bool = false, tiles: [KeyFigureTile] = [],
+    pictures: [ReportBlock] = [], verdict: (text: String, hasPassed: Bool)? = nil,
+    footer: [String] = []
+  ) {
+    self.title = title
+    self.subtitle = subtitle
+    self.legend = legend
+    self.alerts = alerts
+    self.summary = summary
+    self.isLeadEmphasized = isLeadEmphasized
+    self.tiles = tiles
+    self.pictures = pictures
+    self.verdict = verdict
+    self.footer = footer
+  }
 }
 
 /// A sequence of blocks under a title. A section without blocks is left out.
-struct ReportSection {
+package struct ReportSection {
   /// The heading; empty for none.
   var title: String
   /// The formats that show the heading. Other formats show the blocks without it.
-  var titleFormats: [ReportFormat] = [.html]
+  package var titleFormats: [ReportFormat] = [.html]
   /// Whether an HTML page hides the blocks until the reader opens the section.
   var isCollapsed: Bool
   private let content: ReportBlock
 
   /// Creates a section that appears in `formats`. The blocks are computed only for those formats.
-  init(
+  package init(
     _ title: String = "", in formats: [ReportFormat] = ReportFormat.allCases,
     isCollapsed: Bool = false, _ blocks: @autoclosure @escaping () -> [ReportBlock]
   ) {
@@ -59,7 +82,7 @@ struct ReportSection {
 }
 
 /// One element of a report. A renderer skips the kinds of block that its format cannot show.
-enum ReportBlock {
+package enum ReportBlock {
   /// Running text in which backticks mark code. Markdown escapes the backticks if `isLiteral`.
   case paragraph(String, isLiteral: Bool = false)
   /// A short paragraph in bold.
@@ -97,7 +120,7 @@ enum ReportBlock {
   ) -> ReportBlock { .restricted([format], blocks) }
 
   /// Returns one paragraph for each of `texts` that is not empty.
-  static func paragraphs(_ texts: [String], isLiteral: Bool = false) -> [ReportBlock] {
+  package static func paragraphs(_ texts: [String], isLiteral: Bool = false) -> [ReportBlock] {
     texts.filter { !$0.isEmpty }.map { .paragraph($0, isLiteral: isLiteral) }
   }
 

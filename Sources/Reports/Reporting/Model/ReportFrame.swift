@@ -2,14 +2,14 @@ import FedsimText
 
 /// The output format of a report and the space that is available for it.
 package struct ReportFrame {
-  let format: ReportFormat
+  package let format: ReportFormat
   /// The width of running text, which is at most 120. Charts take the whole width of the options.
-  let width: Int
+  package let width: Int
   /// Whether there is room for confidence intervals and longer names.
   let isWide: Bool
   /// Whether the terminal is too narrow for charts, which then become tables.
   let isNarrow: Bool
-  let options: ReportOptions
+  package let options: ReportOptions
 
   /// Creates a frame. Markdown and HTML ignore the terminal's width and have no character charts.
   init(_ options: ReportOptions, _ format: ReportFormat = .terminal) {
@@ -23,10 +23,10 @@ package struct ReportFrame {
     (self.format, self.options) = (format, options)
   }
 
-  var charset: ReportOptions.Charset { options.charset }
+  package var charset: ReportOptions.Charset { options.charset }
 
   /// Returns `text` broken into lines that fit the width of running text.
-  func wrapped(_ text: String, _ style: Style = .plain, indent: Int = 0) -> [Line] {
+  package func wrapped(_ text: String, _ style: Style = .plain, indent: Int = 0) -> [Line] {
     text.wrapped(to: width - indent).map { Line(String(repeating: " ", count: indent) + $0, style) }
   }
 
@@ -47,7 +47,7 @@ package struct ReportFrame {
   }
 
   /// The number of rows of the terminal, limited to 24 to 80; 24 for a pipe or a file.
-  var height: Int { min(max(options.height ?? 24, 24), 80) }
+  package var height: Int { min(max(options.height ?? 24, 24), 80) }
 
   /// Returns the height of each of several plots that share a screen with `lines` other lines.
   func rowsPerPlot(plotCount panels: Int, otherLines lines: Int) -> Int {
@@ -55,7 +55,7 @@ package struct ReportFrame {
   }
 
   /// Whether charts are drawn, and not shown as tables.
-  var draws: Bool { !isNarrow && !options.accessible }
+  package var draws: Bool { !isNarrow && !options.accessible }
 }
 
 /// The characters of charts that differ between character sets. `TerminalRenderer` replaces box
@@ -69,7 +69,7 @@ extension ReportOptions.Charset {
   }
 
   /// Returns a bar that fills `share` of `width` cells.
-  func horizontalBar(_ share: Double, of width: Int) -> String {
+  package func horizontalBar(_ share: Double, of width: Int) -> String {
     let eighths = Int(share * Double(width * 8) + 0.5)
     guard self != .ascii else { return String(repeating: "#", count: (eighths + 4) / 8) }
     let rest = eighths % 8 == 0 ? "" : String(Array("▏▎▍▌▋▊▉")[eighths % 8 - 1])

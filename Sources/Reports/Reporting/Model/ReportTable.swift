@@ -1,7 +1,7 @@
 /// A table of text cells. In HTML, a row with only a label is a heading, and a label with leading
 /// spaces is indented.
 package struct ReportTable {
-  struct Column {
+  package struct Column {
     enum Alignment { case left, right }
 
     var title: String
@@ -13,17 +13,20 @@ package struct ReportTable {
     /// The order in which columns move to a second table on a narrow terminal: highest first.
     var priority: Int = 0
     /// The style of the title on a terminal.
-    var style: Style = .plain
+    package var style: Style = .plain
     /// The heading in HTML; nil to use `title`. The style `good` highlights the whole column.
-    var pageName: BadgedName?
+    package var pageName: BadgedName?
 
     /// Returns a left-aligned column.
-    static func text(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0) -> Self {
+    package static func text(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0)
+      -> Self
+    {
       Self(title: title, alignment: .left, preferred: preferred, gap: gap, priority: priority)
     }
 
     /// Returns a right-aligned column.
-    static func number(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0) -> Self
+    package static func number(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0)
+      -> Self
     {
       Self(title: title, preferred: preferred, gap: gap, priority: priority)
     }
@@ -31,7 +34,7 @@ package struct ReportTable {
 
   /// The columns. The first holds the row labels, and is repeated if the table is split.
   var columns: [Column]
-  var rows: [[Span]]
+  package var rows: [[Span]]
   /// The text above the table on a terminal and in HTML; empty for none.
   var caption: String = ""
   /// Whether the first column takes all the remaining width of a terminal.
@@ -41,26 +44,26 @@ package struct ReportTable {
   /// The index of a row that has a rule above it on a terminal; nil for none.
   var totalRow: Int?
   /// Whether a terminal draws a line under the head.
-  var hasRule: Bool = true
+  package var hasRule: Bool = true
 
   /// Creates a table with one column, which holds a label for each row.
-  init(_ title: String = "", preferred: Int = 0, labels: [String] = []) {
+  package init(_ title: String = "", preferred: Int = 0, labels: [String] = []) {
     columns = [.text(title, preferred: preferred)]
     rows = labels.map { [Span($0)] }
   }
 
   /// Appends a column with one cell for each existing row.
-  mutating func add(_ column: Column, cells: [Span]) {
+  package mutating func add(_ column: Column, cells: [Span]) {
     precondition(cells.count == rows.count, "a column needs one cell for each row")
     columns.append(column)
     for index in rows.indices { rows[index].append(cells[index]) }
   }
 
   /// Appends a column with one unstyled cell for each existing row.
-  mutating func add(_ column: Column, _ texts: [String] = []) {
+  package mutating func add(_ column: Column, _ texts: [String] = []) {
     add(column, cells: texts.map { Span($0) })
   }
 
   /// Appends a row of unstyled cells, the first of which is its label.
-  mutating func addRow(_ texts: [String]) { rows.append(texts.map { Span($0) }) }
+  package mutating func addRow(_ texts: [String]) { rows.append(texts.map { Span($0) }) }
 }

@@ -26,7 +26,7 @@ package enum PlainNumber {
   }
 
   /// Formats millionths of a dollar, rounded up: "$0.37", "$2,100".
-  static func dollars(_ millionths: Int64) -> String {
+  package static func dollars(_ millionths: Int64) -> String {
     let cents = millionths / 10_000 + (millionths % 10_000 > 0 ? 1 : 0)
     return cents >= 10_000
       ? "$\(((cents + 99) / 100).grouped)"
@@ -34,7 +34,7 @@ package enum PlainNumber {
   }
 
   /// Formats a price in millionths of a dollar exactly: "$72", "$0.025", "$1,200.50".
-  static func price(_ millionths: Int64) -> String {
+  package static func price(_ millionths: Int64) -> String {
     let fraction = decimal(millionths % 1_000_000, per: 1_000_000).dropFirst()
     return "$\((millionths / 1_000_000).grouped)\(fraction)\(fraction.count == 2 ? "0" : "")"
   }
@@ -53,7 +53,7 @@ package enum PlainNumber {
   }
 
   /// Formats the durations of several regions: as a range if they differ, else as the highest.
-  static func span(_ times: ClosedRange<Int64>) -> String {
+  package static func span(_ times: ClosedRange<Int64>) -> String {
     differs(times) ? range(times.lowerBound, times.upperBound) : duration(times.upperBound)
   }
 

@@ -3,7 +3,7 @@ import FedsimStatistics
 import FedsimText
 
 /// A kind of number, and the units it can be shown in.
-enum Quantity: Hashable, Sendable {
+package enum Quantity: Hashable, Sendable {
   case duration, count, bytes, byteRate, rate, ratio
 
   init(_ unit: Metric.Unit) {
@@ -17,7 +17,7 @@ enum Quantity: Hashable, Sendable {
   }
 
   /// A unit: its name and how many of the stored whole numbers make one.
-  struct Scale: Equatable, Sendable {
+  package struct Scale: Equatable, Sendable {
     var name: String
     var size: Int64
 

@@ -185,7 +185,7 @@ extension ReportTable? {
 
 extension [Outcome] {
   /// The small print of an HTML page about these outcomes: terms, version and seeds.
-  var pageFooter: [String] {
+  package var pageFooter: [String] {
     let seeds = common(\.seedsText) ?? "\(reduce(0) { $0 + $1.runs.count }) runs"
     return [
       "The median (p50) is the typical value, and p99 is the value that 99% of requests stay "

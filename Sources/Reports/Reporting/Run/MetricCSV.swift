@@ -52,7 +52,7 @@ extension Metric.Unit {
   }
 
   /// Returns `value` as an exact decimal number in the display unit, or nothing if it is nil.
-  func textInDisplayUnit(_ value: Int64?) -> String {
+  package func textInDisplayUnit(_ value: Int64?) -> String {
     value.map { decimal($0, per: display.size) } ?? ""
   }
 }

@@ -4,9 +4,9 @@ import FedsimScorecards
 import FedsimText
 
 /// What a report says in words about one scenario or several: the headline, the causes and notes.
-struct ReportSummary {
+package struct ReportSummary {
   let table: ScorecardTable
-  let causes: [MeasuredCauses]
+  package let causes: [MeasuredCauses]
   let headline: Headline
   /// The notice that the command was interrupted; nil if it was not.
   let interruption: String?
@@ -16,7 +16,7 @@ struct ReportSummary {
   private let violations: [String]
 
   /// `price` is that of a gigabyte between regions, in millionths of a dollar.
-  init(
+  package init(
     _ all: [Outcome], _ judgements: [Judgement] = [], price: Int64? = nil,
     prices: InfrastructurePrices = .init()
   ) {

@@ -4,7 +4,7 @@ import FedsimText
 
 extension ScoreRow {
   /// Where a figure is printed.
-  enum TextForm {
+  package enum TextForm {
     case cell
     /// A cell of a table that has little room.
     case compactCell
@@ -12,7 +12,7 @@ extension ScoreRow {
   }
 
   /// Returns `values` in one unit. A nil value has no bound.
-  func texts(of values: [Int64?], as form: TextForm = .cell) -> [String] {
+  package func texts(of values: [Int64?], as form: TextForm = .cell) -> [String] {
     let scale = PlainNumber.commonScale(for: values.compactMap(\.self))
     return values.map { value in
       guard let value else { return declaration.unbounded }
@@ -29,7 +29,7 @@ extension ScoreRow {
 
   /// Returns `figures` in one unit, and marks each outage that has not ended. An absent figure
   /// counts as zero.
-  func texts(ofFigures figures: [ScoreFigure?], as form: TextForm = .cell) -> [String] {
+  package func texts(ofFigures figures: [ScoreFigure?], as form: TextForm = .cell) -> [String] {
     zip(figures, texts(of: figures.map { $0.map(\.value) ?? 0 }, as: form)).map { figure, text in
       if figure?.isUnanswered == true {
         return form == .sentence ? "unbounded (no answer)" : "no answer"

@@ -3,22 +3,36 @@ import FedsimScorecards
 import FedsimText
 
 /// The scorecards of one or more designs side by side.
-struct ScorecardTable {
+package struct ScorecardTable {
   /// Which rows to show. Every level includes the rows in which someone was harmed.
-  enum Detail: CaseIterable, Comparable {
+  package enum Detail: CaseIterable, Comparable {
     case all, major, brief, harms
   }
 
-  var cards: [Scorecard]
-  var names: [BadgedName]
+  package var cards: [Scorecard]
+  package var names: [BadgedName]
   /// The prefix that all regions have in common, such as "aws:".
   let provider: String
-  var failureTitle: String = "Failures"
+  var failureTitle: String
   /// Whether the designs had the same load, and the same faults.
-  var isComparable: (normal: Bool, failures: Bool) = (false, false)
+  var isComparable: (normal: Bool, failures: Bool)
   /// Whether the row of costs has only that of the traffic, and whether any design has a fault.
-  var isCostOfTraffic: Bool = false
-  var isDisturbed: Bool = true
+  package var isCostOfTraffic: Bool
+  var isDisturbed: Bool
+
+  package init(
+    cards: [Scorecard], names: [BadgedName], provider: String, failureTitle: String = "Failures",
+    isComparable: (normal: Bool, failures: Bool) = (false, false), isCostOfTraffic: Bool = false,
+    isDisturbed: Bool = true
+  ) {
+    self.cards = cards
+    self.names = names
+    self.provider = provider
+    self.failureTitle = failureTitle
+    self.isComparable = isComparable
+    self.isCostOfTraffic = isCostOfTraffic
+    self.isDisturbed = isDisturbed
+  }
 
   func title(of row: ScoreRow) -> String {
     row.title + (row == .cost && isCostOfTraffic ? ", traffic only" : "")
@@ -73,7 +87,7 @@ struct ScorecardTable {
   }
 
   /// Returns the table and the notes that explain its cells.
-  func blocks(_ detail: Detail = .all, in frame: ReportFrame) -> [ReportBlock] {
+  package func blocks(_ detail: Detail = .all, in frame: ReportFrame) -> [ReportBlock] {
     let rows = rows(detail)
     guard !rows.isEmpty else { return [] }
     var (table, notes) = (self.table(rows, isCompact: false), [String]())

@@ -3,11 +3,11 @@ import FedsimScorecards
 
 /// What `run` and `compare` show first: the question, pictures, tables and a short verdict. On a
 /// terminal the verdict comes last, so that it is visible when the command ends.
-struct FirstScreen {
+package struct FirstScreen {
   /// A part that is shown if there is room for it.
   private enum Extra { case story, write, latency, stages, row, expectation, note, finding }
 
-  static let maxLines: Int = 40
+  package static let maxLines: Int = 40
   /// The height beyond which a screen gets no lesser rows and notes.
   private static let usualLines: Int = 35
 
@@ -152,7 +152,7 @@ struct FirstScreen {
 
 extension ReportFrame {
   /// Returns the number of lines that `blocks` take on a terminal.
-  func height(of blocks: [ReportBlock]) -> Int {
+  package func height(of blocks: [ReportBlock]) -> Int {
     let report = Report(
       cover: { PageCover(title: "", summary: []) }, sections: [ReportSection("", blocks)])
     return TerminalRenderer(report, in: self).text.utf8.count { $0 == UInt8(ascii: "\n") }

@@ -207,7 +207,7 @@ extension MetricRecord {
 
 extension Labels {
   /// Creates a filter for a single label.
-  init(_ name: LabelName, _ value: String) { self.init([Pair(name, value)]) }
+  package init(_ name: LabelName, _ value: String) { self.init([Pair(name, value)]) }
 
   /// Each label as "name=value".
   var assignments: [String] { pairs.map { "\($0.name.rawValue)=\($0.value)" } }

@@ -15,10 +15,10 @@ extension String {
 
 extension [String] {
   /// The width of the widest text, in terminal columns.
-  var width: Int { map(\.columns).max() ?? 0 }
+  package var width: Int { map(\.columns).max() ?? 0 }
 
   /// These paragraphs with the first sentence as a paragraph of its own.
-  var withLeadSentence: [String] {
+  package var withLeadSentence: [String] {
     guard let first, let stop = first.firstRange(of: ". ") else { return self }
     return [String(first[...stop.lowerBound]), String(first[stop.upperBound...])] + dropFirst()
   }
@@ -38,7 +38,7 @@ extension [String?] {
   }
 
   /// An English list of each scenario's text: "3 s in A and B and 5 s in C".
-  var listedByScenario: String { groupedByText.map { "\($0) in \($1.listed)" }.listed }
+  package var listedByScenario: String { groupedByText.map { "\($0) in \($1.listed)" }.listed }
 }
 
 extension Array {
@@ -55,7 +55,9 @@ extension Array where Element: Equatable {
 
 extension [Int64] {
   /// The range from the lowest to the highest value; nil if there are no values.
-  var range: ClosedRange<Int64>? { self.min().flatMap { low in self.max().map { low...$0 } } }
+  package var range: ClosedRange<Int64>? {
+    self.min().flatMap { low in self.max().map { low...$0 } }
+  }
 }
 
 /// Returns `part` as parts per million of `whole`, which counts as 1 if it is less.

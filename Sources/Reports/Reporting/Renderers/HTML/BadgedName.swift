@@ -1,13 +1,13 @@
 /// The name of a scenario, layout, curve or column, with its letter on a colored badge.
-struct BadgedName {
-  var text: String
+package struct BadgedName {
+  package var text: String
   /// The letter on the badge; empty for no badge.
   var letter: String
-  var style: Style
+  package var style: Style
   /// Small print after the name; empty for none.
   var detail: String
 
-  init(_ text: String, letter: String = "", style: Style = .plain, detail: String = "") {
+  package init(_ text: String, letter: String = "", style: Style = .plain, detail: String = "") {
     (self.text, self.letter, self.style, self.detail) = (text, letter, style, detail)
   }
 

@@ -1,6 +1,6 @@
 /// A chart of totals that are split into consecutive parts. Each part has a labeled row, so that
 /// it needs no color to identify it.
-struct WaterfallChart {
+package struct WaterfallChart {
   struct Total {
     var name: BadgedName
     var value: String
@@ -36,17 +36,28 @@ struct WaterfallChart {
 
 /// Bar charts side by side that share their rows: one row for each option, one column for each
 /// measure.
-struct BarTable {
-  struct Bar {
+package struct BarTable {
+  package struct Bar {
     var text: String
     /// The lowest and the highest value as fractions of the column's width; nil if unbounded.
     var range: ClosedRange<Double>?
+
+    package init(text: String, range: ClosedRange<Double>? = nil) {
+      self.text = text
+      self.range = range
+    }
   }
 
   var title: String
   var columns: [String]
   /// The rows. One whose name has the style `good` is highlighted.
   var rows: [(name: BadgedName, bars: [Bar])]
+
+  package init(title: String, columns: [String], rows: [(name: BadgedName, bars: [Bar])]) {
+    self.title = title
+    self.columns = columns
+    self.rows = rows
+  }
 
   var markup: Markup {
     let head = [Markup("td", "")] + columns.map { Markup("th", ["scope": "col"], $0) }

@@ -1,5 +1,5 @@
 /// A key figure at the top of an HTML page, with one value or with one for each scenario.
-struct KeyFigureTile {
+package struct KeyFigureTile {
   var label: String
   var values: [BadgedName]
   /// The explanation of the figure, in small print.

@@ -1,33 +1,52 @@
 /// A chart of curves over common axes. The caller chooses the scales and gives all positions as
 /// fractions from 0 to 1. Labels lie outside the plot area, so that no curve crosses one.
-struct LineChart {
-  struct Point {
-    enum Mark { case dot, ring }
+package struct LineChart {
+  package struct Point {
+    package enum Mark { case dot, ring }
 
-    var x: Double
+    package var x: Double
     /// The height, from 0 at the bottom to 1 at the top.
-    var y: Double
+    package var y: Double
     /// The marker; nil to draw one only if the point has no neighbors.
     var mark: Mark?
     /// The text above the marker; empty for none.
-    var label: String = ""
+    package var label: String
+
+    package init(x: Double, y: Double, mark: Mark? = nil, label: String = "") {
+      self.x = x
+      self.y = y
+      self.mark = mark
+      self.label = label
+    }
   }
 
-  struct Curve {
+  package struct Curve {
     var name: BadgedName
     /// The points from left to right. A nil interrupts the line.
     var points: [Point?]
     /// The label to the right of its last point, such as "B 17 ms"; empty for none.
-    var endLabel: String = ""
-    var isDashed: Bool = false
+    var endLabel: String
+    var isDashed: Bool
     /// The x positions of crosses above the plot, for points that failed.
-    var crosses: [Double] = []
+    var crosses: [Double]
     /// A vertical line, such as the limit that a search found; nil for none.
     var boundary: AxisTick?
+
+    package init(
+      name: BadgedName, points: [Point?], endLabel: String = "", isDashed: Bool = false,
+      crosses: [Double] = [], boundary: AxisTick? = nil
+    ) {
+      self.name = name
+      self.points = points
+      self.endLabel = endLabel
+      self.isDashed = isDashed
+      self.crosses = crosses
+      self.boundary = boundary
+    }
   }
 
   var title: String
-  var xTicks: [AxisTick] = []
+  var xTicks: [AxisTick]
   var yTicks: [AxisTick]
   var curves: [Curve]
   /// A horizontal line that the legend names; nil for none.
@@ -35,11 +54,27 @@ struct LineChart {
   /// The height of the plot in pixels.
   var height: Int
   /// The title under the x axis; empty for none.
-  var xTitle: String = ""
+  var xTitle: String
   /// The shaded ranges of the x axis, such as faults and the warm-up.
-  var bands: [ReplayView.Interval] = []
+  var bands: [ReplayView.Interval]
   /// The rows of labeled intervals between the plot and its x axis.
-  var lanes: [ReplayView.Lane] = []
+  var lanes: [ReplayView.Lane]
+
+  package init(
+    title: String, xTicks: [AxisTick] = [], yTicks: [AxisTick], curves: [Curve],
+    limit: AxisTick? = nil, height: Int, xTitle: String = "", bands: [ReplayView.Interval] = [],
+    lanes: [ReplayView.Lane] = []
+  ) {
+    self.title = title
+    self.xTicks = xTicks
+    self.yTicks = yTicks
+    self.curves = curves
+    self.limit = limit
+    self.height = height
+    self.xTitle = xTitle
+    self.bands = bands
+    self.lanes = lanes
+  }
 
   var markup: Markup {
     let hasEnds = curves.contains { !$0.endLabel.isEmpty }

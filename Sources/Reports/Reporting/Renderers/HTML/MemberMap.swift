@@ -1,20 +1,31 @@
 /// A diagram of regions in a row with their etcd members, joined by arcs.
-struct MemberMap {
+package struct MemberMap {
   /// A region with the names of its members, if it has any.
-  struct Site {
+  package struct Site {
     var name: String
     var members: [String]
+
+    package init(name: String, members: [String]) {
+      self.name = name
+      self.members = members
+    }
   }
 
   /// An arc between two sites, given by their indexes.
-  struct Link {
+  package struct Link {
     var ends: (Int, Int)
     /// The thickness of the arc, from 0 to 1.
     var weight: Double
     var label: String
+
+    package init(ends: (Int, Int), weight: Double, label: String) {
+      self.ends = ends
+      self.weight = weight
+      self.label = label
+    }
   }
 
-  enum MemberState: String, CaseIterable {
+  package enum MemberState: String, CaseIterable {
     case leader, follower, learner
     case cutOff = "cut off"
     case down
@@ -23,14 +34,20 @@ struct MemberMap {
     var letter: String { self == .learner ? "N" : rawValue.prefix(1).uppercased() }
   }
 
-  enum LinkState: String { case busy, idle, cut }
+  package enum LinkState: String { case busy, idle, cut }
 
   /// The state of every site, member and link at one time.
-  struct State {
+  package struct State {
     /// A caption for each site.
     var sites: [String]
     var members: [[MemberState]]
     var links: [LinkState]
+
+    package init(sites: [String], members: [[MemberState]], links: [LinkState]) {
+      self.sites = sites
+      self.members = members
+      self.links = links
+    }
   }
 
   var sites: [Site]
@@ -38,6 +55,13 @@ struct MemberMap {
   var state: State
   /// The legend's entry for the arcs.
   var linkLegend: String
+
+  package init(sites: [Site], links: [Link], state: State, linkLegend: String) {
+    self.sites = sites
+    self.links = links
+    self.state = state
+    self.linkLegend = linkLegend
+  }
 
   /// The SVG symbols of the member states, which a page defines once.
   static var symbols: Markup {

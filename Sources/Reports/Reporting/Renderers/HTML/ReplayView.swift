@@ -1,6 +1,6 @@
 /// An interactive view of a run: a map of its members at a chosen time, above charts and lanes that
 /// share the time axis. All times are fractions of `length`.
-struct ReplayView {
+package struct ReplayView {
   /// The state of the run from a group of events until the next one.
   struct Snapshot {
     var time: Double
@@ -12,7 +12,7 @@ struct ReplayView {
   }
 
   /// A labeled period of the run.
-  struct Interval {
+  package struct Interval {
     /// The meaning of an interval. The raw value is its CSS class.
     enum Kind: String {
       case fault, step, warmup
@@ -27,7 +27,7 @@ struct ReplayView {
   }
 
   /// A row of intervals below the charts, such as the faults or the leaders.
-  struct Lane {
+  package struct Lane {
     var title: String
     /// The intervals in order of time, without overlaps.
     var intervals: [Interval]

@@ -1,12 +1,14 @@
 import FedsimText
 
 /// A labeled position on the axis of a chart.
-struct AxisTick: Equatable {
+package struct AxisTick: Equatable {
   /// The position along the axis, from 0 to 1.
   var position: Double
   var label: String
 
-  init(_ position: Double, _ label: String) { (self.position, self.label) = (position, label) }
+  package init(_ position: Double, _ label: String) {
+    (self.position, self.label) = (position, label)
+  }
 }
 
 /// Coordinates in SVG charts. Horizontal positions are fractions of the page's width and vertical

@@ -1,9 +1,9 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 // The tables of a plan for Kubernetes.
 extension DesignReport {
@@ -38,7 +38,9 @@ extension DesignReport {
     table.hasRule = false
     for design in columns {
       let name = name(of: design)
-      table.add(.init(title: name.text, gap: 2, style: name.style, pageName: name))
+      var column = ReportTable.Column.number(name.text, gap: 2)
+      (column.style, column.pageName) = (name.style, name)
+      table.add(column)
     }
     for (row, title) in Self.decidingRows {
       let isWanted =

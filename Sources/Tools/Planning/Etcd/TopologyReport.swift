@@ -1,9 +1,9 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 /// The report of `fedsim plan`: a recommendation, the layouts side by side, and the assumptions.
 package struct TopologyReport: Exportable, Sendable {
@@ -15,7 +15,7 @@ package struct TopologyReport: Exportable, Sendable {
   package init(_ result: PlanResult) { self.result = result }
 
   var request: PlanningRequest { result.request }
-  var layouts: [Assessment] { result.layouts }
+  package var layouts: [Assessment] { result.layouts }
 
   /// The names of the first layout and of its main alternative, if it has one.
   package var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }

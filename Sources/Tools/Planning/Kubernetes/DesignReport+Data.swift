@@ -1,9 +1,9 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimText
-import FedsimTopologies
 
 // The JSON and the CSV have all keys and columns of a plan for etcd, followed by their own.
 extension DesignReport {

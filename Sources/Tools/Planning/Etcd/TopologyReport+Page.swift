@@ -1,7 +1,7 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 extension TopologyReport {
   var cover: PageCover {

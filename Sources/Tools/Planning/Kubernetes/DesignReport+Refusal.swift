@@ -1,8 +1,8 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimText
-import FedsimTopologies
 
 // The verdict of a plan in which no design meets the requirements.
 extension DesignReport {

@@ -1,9 +1,9 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 extension TopologyReport {
   /// The opening paragraphs: the recommendation and its best alternative, or which requirements to

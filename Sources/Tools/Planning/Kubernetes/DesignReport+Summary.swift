@@ -1,9 +1,9 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 // The verdict of a plan for Kubernetes: first whether to stretch or federate, and then the tool.
 extension DesignReport {

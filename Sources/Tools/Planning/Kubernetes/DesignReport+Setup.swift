@@ -1,10 +1,10 @@
 import FedsimAdvice
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 extension DesignReport {
   /// The flags of a stretched etcd; empty if the best design has none.

@@ -1,9 +1,9 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 // What the verdict of a plan says about the application's data.
 extension DesignReport {

@@ -1,3 +1,4 @@
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 

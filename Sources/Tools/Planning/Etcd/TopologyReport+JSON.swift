@@ -1,8 +1,8 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
-import FedsimTopologies
 
 extension TopologyReport {
   private typealias Layout = (report: TopologyReport, layout: Assessment)

@@ -1,8 +1,8 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimText
-import FedsimTopologies
 
 extension TopologyReport {
   /// The names of the CSV columns.

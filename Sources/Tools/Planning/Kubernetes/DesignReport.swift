@@ -1,8 +1,8 @@
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 /// The report of a plan for Kubernetes: the designs, their scorecards and a recommendation.
 package struct DesignReport: Exportable {

@@ -1,8 +1,8 @@
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 extension TopologyReport {
 

@@ -8,7 +8,7 @@ import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
-@testable import FedsimTopologies
+@testable import FedsimPlanning
 
 final class PlannerTests: XCTestCase {
   private static let regions: [String] = [

@@ -9,7 +9,7 @@ import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
 
-@testable import FedsimTopologies
+@testable import FedsimPlanning
 
 /// The designs and trials of a plan for Kubernetes, without simulating them.
 final class KubernetesPlannerTests: XCTestCase {

@@ -1,10 +1,10 @@
 import FedsimLayoutSearch
 import FedsimPlans
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
-import FedsimTopologies
 
 // The web page of a plan for Kubernetes: the recommendation first, and then the evidence.
 extension DesignReport {
