@@ -172,23 +172,11 @@ let package = Package(
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
         "Results", "Plans", "ControlPlane", "YAML",
       ]),
-    // The search for promising layouts by quorum arithmetic.
-    library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
-    // The changes that `--advise` tries and the judgment of their effects; the names of real flags
-    // and fields.
-    library(
-      "Advice", on: "Scenarios", .unoptimized,
-      needs: [
-        "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
-        "Federation", "LayoutSearch", "Text", "ScenarioFormat",
-      ]),
     // The report model with its terminal, Markdown and HTML renderers; the reports of each command;
     // export formats.
     library(
       "Reporting", on: "Reports", .unoptimized,
-      needs: [
-        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Advice",
-      ]),
+      needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans"]),
 
     // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
     // and partitions; and the arrivals, keys and endpoints of loads.
@@ -251,6 +239,16 @@ let package = Package(
         "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
+    // The search for promising layouts by quorum arithmetic.
+    library("LayoutSearch", on: "Tools", needs: ["SimKernel", "Regions", "Plans"]),
+    // The changes that `--advise` tries and the judgment of their effects; the names of real flags
+    // and fields.
+    library(
+      "Advice", on: "Tools", .unoptimized,
+      needs: [
+        "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
+        "Federation", "LayoutSearch", "Text", "ScenarioFormat", "Reporting",
+      ]),
     // `fedsim plan` for etcd and for Kubernetes, which generates scenarios, checks their results
     // against requirements, and reports on them.
     library(

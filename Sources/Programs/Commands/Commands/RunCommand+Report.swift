@@ -25,7 +25,7 @@ extension RunCommand {
     /// Writes the files that were asked for, then what goes to standard output.
     func publish(in context: CommandContext) throws(CommandFailure) {
       var single = ScenarioReport(outcomes, judgements, exitCode: exitCode)
-      single.advice = advice
+      single.advice = advice?.section(for: outcomes[0])
       let report: any Exportable =
         isList
         ? ScenarioListReport(outcomes, judgements, exitCode: exitCode)

@@ -66,15 +66,15 @@ package struct Overload {
   /// from the run with the median offered rate.
   let offered: Int64
   let achieved: Int64
-  let cause: RootCause
+  package let cause: RootCause
   /// The summary: what is overloaded, both rates, and the bottleneck.
   let sentence: String
 
   /// Finds the cluster that fell furthest behind its clients' requests.
-  init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
+  package init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
 
   /// Finds a federation that fell behind the changes that it has to replicate.
-  init?(ofChangesIn outcome: Outcome) { self.init(outcome, ofRequests: false) }
+  package init?(ofChangesIn outcome: Outcome) { self.init(outcome, ofRequests: false) }
 
   private init?(_ outcome: Outcome, ofRequests: Bool) {
     let found = outcome.runs.compactMap { Self.largestBacklog(in: $0, ofRequests: ofRequests) }

@@ -5,11 +5,11 @@ import FedsimText
 
 /// A measured quantity, divided into parts that add up to it. It is the evidence for a cause.
 package struct Breakdown {
-  struct Part {
+  package struct Part {
     /// The label in tables and charts.
     var title: String
-    var cause: RootCause
-    var amount: Int64
+    package var cause: RootCause
+    package var amount: Int64
     /// The share of `amount` that another wait would take over if this cause were removed.
     var overlap: Int64 = 0
     /// Whether the wait lasts as long as the fault, however soon the waits before it end.
@@ -31,7 +31,7 @@ package struct Breakdown {
   /// A clause that the total time completes, or else the noun for what is counted.
   let subject: String
   let unit: ScoreRow.Unit
-  var parts: [Part]
+  package var parts: [Part]
   /// The index of the part to name.
   var main: Int
   /// The index of a part that lasts as long, so that removing only one of the two gains nothing.
@@ -64,7 +64,7 @@ package struct Breakdown {
     )
   }
 
-  var total: Int64 { Int64(clamping: parts.reduce(Int128(0)) { $0 + Int128($1.amount) }) }
+  package var total: Int64 { Int64(clamping: parts.reduce(Int128(0)) { $0 + Int128($1.amount) }) }
 
   /// Returns the stages of a recovery that lie in its first `length` nanoseconds.
   func prefix(_ length: Int64) -> Breakdown? {

@@ -5,7 +5,7 @@ import FedsimStatistics
 // The breakdowns of failed calls, of missing pods and of rollouts.
 extension MeasuredCauses {
   /// Returns the parts of one outage of users; nil for results before 0.5, which only count calls.
-  func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
+  package func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
     let region = card[.callDowntime]?.region == nil ? nil : figure.filter[.region]
     let place = region.map { " in \(outcome.withoutProvider($0))" } ?? ""
     let overlaps = counts(of: .callDowntimeOverlap, like: figure)

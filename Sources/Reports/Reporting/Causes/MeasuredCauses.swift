@@ -6,9 +6,9 @@ import FedsimSimKernel
 /// figure without a breakdown gets no cause.
 package struct MeasuredCauses {
   @Indirect var outcome: Outcome
-  let card: Scorecard
+  package let card: Scorecard
   /// The breakdowns of the harms and of high latency, the most serious first.
-  private(set) var allBreakdowns: [Breakdown] = []
+  package private(set) var allBreakdowns: [Breakdown] = []
   /// The first of them for each main cause.
   package private(set) var breakdowns: [Breakdown] = []
 

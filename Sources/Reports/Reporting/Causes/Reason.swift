@@ -8,7 +8,7 @@ package struct Reason: Equatable {
   /// The same with the cause's part of the figure, and with its setting.
   let detailed: String
   /// The cause; nil if it is not that of a breakdown.
-  private(set) var cause: RootCause?
+  package private(set) var cause: RootCause?
   /// "mainly " or "partly " if that cause does not explain all of the figure.
   private var degree: String = ""
 

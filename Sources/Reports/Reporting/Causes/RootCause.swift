@@ -7,7 +7,7 @@ package struct RootCause: Equatable {
   var text: String
   /// The setting whose timer or limit was running, and its service if it belongs to one.
   package var setting: Setting?
-  let service: String
+  package let service: String
   /// A shorter phrase for the verdict; nil if `text` serves there too.
   var brief: String?
 

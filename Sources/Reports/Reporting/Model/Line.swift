@@ -47,7 +47,7 @@ package struct Line: Equatable, Sendable {
   }
 
   /// A horizontal rule.
-  static func rule(_ width: Int) -> Line { Line(String(repeating: "─", count: width)) }
+  package static func rule(_ width: Int) -> Line { Line(String(repeating: "─", count: width)) }
 }
 
 /// The items of a legend, as many on a line as fit.

@@ -33,7 +33,7 @@ package struct ReportTable {
   }
 
   /// The columns. The first holds the row labels, and is repeated if the table is split.
-  var columns: [Column]
+  package var columns: [Column]
   package var rows: [[Span]]
   /// The text above the table on a terminal and in HTML; empty for none.
   var caption: String = ""

@@ -1,4 +1,3 @@
-import FedsimAdvice
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards
@@ -6,13 +5,24 @@ import FedsimText
 
 /// The report of one scenario, or of two to four side by side with the first as the baseline.
 package struct ScenarioReport: Exportable {
+  /// The results of `--advise`, ready to be included in a report and in a result file.
+  package struct AdviceSection {
+    let json: JSONNode
+    let blocks: (ReportFrame) -> [ReportBlock]
+
+    package init(json: JSONNode, blocks: @escaping (ReportFrame) -> [ReportBlock]) {
+      self.json = json
+      self.blocks = blocks
+    }
+  }
+
   let outcomes: [Outcome]
   /// The outcomes without their interrupted runs, unless an outcome has no others.
   let shown: [Outcome]
   let judgements: [Judgement]
   private let exitCode: ExitCode?
   /// The results of `--advise` for a single scenario; nil without that option.
-  package var advice: Advice?
+  package var advice: AdviceSection?
 
   /// Creates a report. `exitCode` defaults to that of `judgements`, or to `interrupted` if any run
   /// is unfinished.
@@ -30,12 +40,12 @@ package struct ScenarioReport: Exportable {
 
   /// Returns the result file of `outcome`, with its scorecard, its verdict and any `advice`.
   package static func resultFile(
-    _ outcome: Outcome, exitCode: ExitCode? = nil, advice: Advice? = nil
+    _ outcome: Outcome, exitCode: ExitCode? = nil, advice: AdviceSection? = nil
   ) -> String {
     let summary = ReportSummary([outcome])
     let extra: JSONNode =
       ["scorecard": Scorecard.codec.encode(summary.table.cards[0])] + summary.encoded
-      + (advice.map { ["advice": $0.encoded] } ?? [:])
+      + (advice.map { ["advice": $0.json] } ?? [:])
     return String(
       decoding: ResultFile.encode(outcome, exitCode: exitCode, adding: extra), as: UTF8.self)
   }
@@ -58,8 +68,7 @@ package struct ScenarioReport: Exportable {
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     let notes = ReportBlock.paragraphs(
       frame.format == .terminal ? [] : summary.warnings + summary.assumptions)
-    let advice = ReportSection(
-      "What would help", advice?.blocks(provider: summary.table.provider, in: frame) ?? [])
+    let advice = ReportSection("What would help", advice?.blocks(frame) ?? [])
     var sections = [
       ReportSection(in: [.terminal], terminalBlocks(summary, frame)),
       ReportSection(

@@ -4,11 +4,11 @@ import FedsimText
 
 /// Words the figures of one design, each with its scope: the share of the calls or pods, and the
 /// region, cluster or service.
-struct Statement {
+package struct Statement {
   /// A clause about one figure or outage, and its cause.
-  struct Claim {
+  package struct Claim {
     let clause: String
-    let reason: Reason?
+    package let reason: Reason?
     /// The words between the two, which can limit the reason to one region.
     var link: String = ", "
   }
@@ -16,6 +16,11 @@ struct Statement {
   let causes: MeasuredCauses
   /// The prefix that all regions have in common, such as "aws:".
   let provider: String
+
+  package init(causes: MeasuredCauses, provider: String) {
+    self.causes = causes
+    self.provider = provider
+  }
 
   private static let everywhere: String = " in every region"
 
@@ -49,7 +54,7 @@ struct Statement {
 
   /// Returns the claim about the figure of `row`, and then those about outages that the figure does
   /// not show: the longest, and those of other users or services that have another cause.
-  func claims(about row: ScoreRow) -> [Claim] {
+  package func claims(about row: ScoreRow) -> [Claim] {
     var first = Claim(clause: clause(about: row), reason: causes.reason(for: row))
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {

@@ -3,7 +3,7 @@ import FedsimStatistics
 import FedsimText
 
 /// Returns seeds as text: "1..32", "1, 5, 9" or "7".
-func seedText(_ seeds: [UInt64]) -> String {
+package func seedText(_ seeds: [UInt64]) -> String {
   guard let first = seeds.first, let last = seeds.last else { return "none" }
   if seeds.count > 1, last - first == UInt64(seeds.count - 1) { return "\(first)..\(last)" }
   return seeds.map { "\($0)" }.abbreviated(to: 6)

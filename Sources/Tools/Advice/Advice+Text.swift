@@ -1,11 +1,17 @@
-import FedsimAdvice
+import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimText
 
 extension Advice {
+  /// Returns the advice as a part of the report on `outcome`, the run for which it was sought.
+  package func section(for outcome: Outcome) -> ScenarioReport.AdviceSection {
+    let provider = outcome.regions.commonProvider
+    return ScenarioReport.AdviceSection(json: encoded) { blocks(provider: provider, in: $0) }
+  }
+
   /// Returns the tested causes, and a table of the changes that help most.
-  func blocks(provider: String, in frame: ReportFrame) -> [ReportBlock] {
+  private func blocks(provider: String, in frame: ReportFrame) -> [ReportBlock] {
     func withoutProvider(_ text: String) -> String {
       provider.isEmpty ? text : text.replacing(provider, with: "")
     }
