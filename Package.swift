@@ -157,8 +157,6 @@ let package = Package(
     library("Paste", on: "Formats"),
     // The metric declarations, evaluation of expectations, and result files.
     library("Results", on: "", .unoptimized, needs: ["JSON", "SimKernel", "Statistics"]),
-    // The rows by which every design is judged, and their definitions in terms of metrics.
-    library("Scorecards", on: "", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
     // Cloud regions, their round trips, and disk and jitter profiles.
     library("Regions", on: "Scenarios", .unoptimized, needs: ["CSV", "SimKernel"]),
     // `Plan`, the validated input of a run.
@@ -172,6 +170,8 @@ let package = Package(
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
         "Results", "Plans", "ControlPlane", "YAML",
       ]),
+    // The rows by which every design is judged, and their definitions in terms of metrics.
+    library("Scorecards", on: "Reports", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
     // The report model with its terminal, Markdown and HTML renderers; the reports of each command;
     // export formats.
     library(

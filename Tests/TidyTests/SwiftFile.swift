@@ -25,7 +25,7 @@ struct SwiftFile: Sendable {
   var target: String {
     let folders = path.split(separator: "/")
     if root == "Benchmarks" { return "fedsim-bench" }
-    let isOwnLayer = ["Federation", "Results", "Scorecards"].contains(folders[1])
+    let isOwnLayer = ["Federation", "Results"].contains(folders[1])
     return String(folders[root == "Sources" && !isOwnLayer ? 2 : 1])
   }
   /// The first folder.
