@@ -114,9 +114,7 @@ final class FileCommandTests: XCTestCase {
   }
 
   func testTheListedInvariantsAreThoseThatRunsWatch() throws {
-    let sources = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent()
-      .appendingPathComponent("Sources/Simulation")
+    let sources = Repository.root.appending(path: "Sources/Simulation")
     var found: Set<String> = []
     for path in try InputFile.files(in: sources.path, extensions: ["swift"]) {
       for match in try read(path).matches(of: /(?:\(\s*|of: )"([a-z]+\.[^" ]+)",/) {
