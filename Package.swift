@@ -179,17 +179,48 @@ let package = Package(
       needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans"]),
 
     // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
-    // and partitions; and the arrivals, keys and endpoints of loads.
+    // and partitions; the arrivals, keys and endpoints of loads; and the records of a run.
     library(
       "SimEngine", on: "Simulation",
-      needs: ["SimKernel", "RaftCore", "KeyValue", "RaftHost", "Federation", "Results", "Plans"]),
-    // The clients, operators, Kubernetes clusters and federation that use the engine, and the
-    // observers that measure them.
+      needs: [
+        "SimKernel", "Statistics", "RaftCore", "KeyValue", "RaftHost", "ControlPlane", "Federation",
+        "Results", "Plans",
+      ]),
+    // The federation's agents on the engine, with their transport, pods, monitors and invariants.
+    library(
+      "SimFederation", on: "Simulation",
+      needs: [
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Controllers", "ControlPlane",
+        "Federation", "Results", "Plans", "SimEngine",
+      ]),
+    // The path of a request through etcd's client library and a member, and what clients report.
+    library(
+      "SimClients", on: "Simulation",
+      needs: [
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "ControlPlane", "Federation", "Results",
+        "Plans", "SimEngine", "SimFederation",
+      ]),
+    // Everything that measures or checks a run. It and `SimSystem` are compiled side by side.
+    library(
+      "SimObservers", on: "Simulation",
+      needs: [
+        "SimKernel", "Statistics", "RaftCore", "KeyValue", "RaftHost", "Controllers",
+        "ControlPlane", "Federation", "Results", "Plans", "SimEngine", "SimFederation",
+        "SimClients",
+      ]),
+    // Leases, watches, services and Kubernetes clusters, and the operators that inject faults.
+    library(
+      "SimSystem", on: "Simulation",
+      needs: [
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Controllers", "ControlPlane",
+        "Federation", "Results", "Plans", "SimEngine", "SimFederation", "SimClients",
+      ]),
+    // The event loop that joins the system and its observers, for ordinary and traced runs.
     library(
       "Experiments", on: "Simulation",
       needs: [
-        "SimEngine", "SimKernel", "Statistics", "RaftCore", "KeyValue", "Results", "Plans",
-        "RaftHost", "Federation", "Controllers", "ControlPlane",
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Federation", "Results", "Plans",
+        "SimEngine", "SimFederation", "SimClients", "SimObservers", "SimSystem",
       ]),
 
     // The linearizability checker for client histories.
@@ -318,73 +349,31 @@ let package = Package(
     tests("HostileWorldTests", needs: ["HostileWorld", "SimKernel", "TestSupport"]),
     tests("InvariantsTests", needs: ["Invariants", "HostileWorld", "SimKernel", "TestSupport"]),
     tests("SwarmTests", needs: ["Swarm", "HostileWorld", "SimKernel", "TestSupport"]),
-    tests(
-      "RaftSubjectTests",
-      needs: [
-        "RaftSubject", "RaftCore", "RaftHost", "KeyValue", "HostileWorld", "Invariants", "Swarm",
-        "ConsensusTesting", "SimKernel", "TestSupport",
-      ], exclude: ["Fixtures"]),
-    tests(
-      "RaftConductTests",
-      needs: [
-        "RaftConduct", "RaftHost", "RaftCore", "RaftText", "KeyValue", "SimKernel", "TestSupport",
-        "HostileWorld",
-      ]),
+    tests("RaftSubjectTests", needs: ["RaftSubject", "TestSupport"], exclude: ["Fixtures"]),
+    tests("RaftConductTests", needs: ["RaftConduct", "TestSupport"]),
     tests("ValidationTests", needs: ["Validation", "RaftText", "TestSupport"]),
     tests("SimEngineTests", needs: ["SimEngine", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),
-    tests(
-      "ScenarioFormatTests",
-      needs: [
-        "ScenarioFormat", "JSON", "Plans", "Federation", "SimKernel", "Regions", "Results",
-        "ControlPlane", "TestSupport",
-      ], exclude: ["Fixtures"]),
-    tests(
-      "ClusterImportTests",
-      needs: [
-        "ClusterImport", "YAML", "JSON", "Plans", "ScenarioFormat", "SimKernel", "TestSupport",
-        "Results", "SimulationSupport",
-      ]),
-    tests(
-      "PlanningTests",
-      needs: [
-        "Planning", "Experiments", "Plans", "Regions", "Results", "ScenarioFormat", "SimKernel",
-        "Statistics", "TestSupport", "SimulationSupport",
-      ]),
-    tests(
-      "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),
+    tests("ScenarioFormatTests", needs: ["ScenarioFormat", "TestSupport"], exclude: ["Fixtures"]),
+    tests("ClusterImportTests", needs: ["ClusterImport", "TestSupport", "SimulationSupport"]),
+    tests("PlanningTests", needs: ["Planning", "Experiments", "TestSupport", "SimulationSupport"]),
+    tests("RaftHostTests", needs: ["RaftHost", "TestSupport"]),
     tests("ControlPlaneTests", needs: ["ControlPlane", "Controllers", "SimKernel", "KeyValue"]),
+    tests("FederationTests", needs: ["Federation", "TestSupport"]),
     tests(
-      "FederationTests",
-      needs: ["Federation", "Controllers", "SimKernel", "KeyValue", "TestSupport"]),
+      "FederationSubjectTests", needs: ["FederationSubject", "TestSupport"], exclude: ["Fixtures"]),
+    tests("ReportingTests", needs: ["Reporting", "TestSupport"], exclude: ["testdata"]),
+    tests("PagesTests", needs: ["Planning", "SimulationSupport", "TestSupport"]),
+    tests("ConformanceTests", needs: ["Conformance", "TestSupport"], exclude: ["Scripts"]),
     tests(
-      "FederationSubjectTests",
-      needs: ["FederationSubject", "ConsensusTesting", "HostileWorld", "TestSupport"],
-      exclude: ["Fixtures"]),
-    tests(
-      "ReportingTests", needs: ["Reporting", "Text", "Results", "Statistics", "TestSupport"],
+      "ExperimentsTests", needs: ["Experiments", "TestSupport", "SimulationSupport", "Scorecards"],
       exclude: ["testdata"]),
-    tests(
-      "PagesTests",
-      needs: ["Reporting", "Planning", "Results", "SimulationSupport", "TestSupport"]),
-    tests(
-      "ConformanceTests", needs: ["Conformance", "RaftCore", "RaftText", "TestSupport"],
-      exclude: ["Scripts"]),
-    tests(
-      "ExperimentsTests",
-      needs: [
-        "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel", "SimEngine",
-        "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue", "ControlPlane",
-        "SimulationSupport", "Scorecards",
-      ], exclude: ["testdata"]),
     tests(
       "CommandLineTests",
       needs: [
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
-        "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
-        "Text", "Regions", "KeyValue", "RaftHost", "SimEngine", "CSV", "ClusterImport",
-        "SimulationSupport", "ConsensusTesting", "ControlPlane", "Scorecards", "Controllers",
+        "SimulationSupport",
       ], exclude: ["Releases", "testdata"]),
     tests("TidyTests", needs: ["TestSupport"]),
   ]

@@ -2,6 +2,7 @@ import FedsimSimKernel
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
 
 final class AvailabilityTests: XCTestCase {
   /// By second, how many operations succeed, and fail half a minute later.

@@ -5,6 +5,7 @@ import FedsimSimKernel
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimClients
 
 /// The engine's interface, as an owner that the engine has never heard of uses it.
 final class EngineTests: XCTestCase {

@@ -9,6 +9,8 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimClients
+@testable import FedsimSimObservers
 
 /// The parts of one operation add up to its latency, whatever stations were missed or reordered.
 final class LatencySplitTests: XCTestCase {

@@ -9,6 +9,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimFederation
 
 /// The conduct by which systems of the same strategy differ.
 final class SystemHabitTests: XCTestCase {

@@ -2,6 +2,8 @@ import FedsimPlans
 import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimSimObservers
+import FedsimSimSystem
 
 public typealias ExperimentError = SetupError
 
@@ -23,5 +25,21 @@ public struct Experiment: Sendable {
     simulation.start()
     let isComplete = simulation.run(control: control)
     return simulation.result(isComplete: isComplete)
+  }
+}
+
+extension Experiment {
+  /// Simulates the plan under `seed`, and returns `probe` with what it has recorded.
+  public func watch(seed: UInt64, with probe: Probe) throws(ExperimentError)
+    -> Probe
+  {
+    var simulation = try Simulation(plan: plan, seed: seed)
+    simulation.observers.probe = probe
+    simulation.system.engine.emitDetails()
+    simulation.start()
+    while simulation.observers.probe?.isDone(at: simulation.system.engine.now) == false,
+      simulation.handleNextEvent(until: .zero + plan.duration)
+    {}
+    return simulation.observers.probe ?? probe
   }
 }

@@ -7,6 +7,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimSystem
 
 /// Lookups that other clusters answer, told by how long they take: 0 to 1 is 40 ms there and back,
 /// 0 to 2 is 100 ms.

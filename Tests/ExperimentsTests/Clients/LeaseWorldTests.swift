@@ -9,6 +9,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
 
 /// Leases as clients live with them.
 final class LeaseWorldTests: XCTestCase {

@@ -8,6 +8,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimSystem
 
 /// Lookups of Consul and Nomad from r0 under faults. The service runs in r1, which is 40 ms away,
 /// and in r2, which is 100 ms away. Each load makes one lookup a second.

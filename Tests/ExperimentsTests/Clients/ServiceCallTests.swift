@@ -10,6 +10,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimSystem
 
 /// Where calls of services go, told by how long they take: 0 to 1 is 40 ms there and back, 0 to 2
 /// is 100 ms, 1 to 2 is 70 ms.

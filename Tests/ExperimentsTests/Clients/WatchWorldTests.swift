@@ -9,6 +9,8 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
+@testable import FedsimSimSystem
 
 /// Watches as clients live with them.
 final class WatchWorldTests: XCTestCase {

@@ -7,6 +7,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
 
 /// Promotions and lost writes in whole runs.
 final class DatabaseTests: XCTestCase {

@@ -7,6 +7,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
 
 /// What users see of failures in one Kubernetes cluster with three zones.
 final class EndUserTests: XCTestCase {

@@ -3,6 +3,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimObservers
 
 extension String: WaitCause {
   public func isSameWait(as other: String) -> Bool { self == other }

@@ -6,6 +6,8 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
+@testable import FedsimSimClients
+@testable import FedsimSimSystem
 
 /// The state machine of a database, against explicit logs of writes.
 final class ReplicaGroupTests: XCTestCase {

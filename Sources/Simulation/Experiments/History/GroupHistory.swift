@@ -4,6 +4,7 @@ import FedsimRaftCore
 import FedsimRaftHost
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimSimSystem
 
 /// The history of one Raft group in a run, step by step: `while let step = history.next()`.
 ///

@@ -5,6 +5,8 @@ import FedsimRaftCore
 import FedsimRaftHost
 import FedsimResults
 import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimObservers
 
 extension GroupStep {
   /// Creates the step of `cluster` that `event` stands for; nil if it stands for none.

@@ -3,8 +3,11 @@ import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
+import FedsimSimClients
 import FedsimSimEngine
+import FedsimSimFederation
 import FedsimSimKernel
+import FedsimSimSystem
 
 // What a trace can ask about the federation of a run. Services are indexes into the plan's.
 extension TracedRun {

@@ -2,8 +2,12 @@ import FedsimFederation
 import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
+import FedsimSimClients
 import FedsimSimEngine
+import FedsimSimFederation
 import FedsimSimKernel
+import FedsimSimObservers
+import FedsimSimSystem
 
 /// A run that reports its events while it is simulated. Its history is that of an ordinary run with
 /// the same seed.

@@ -58,3 +58,7 @@ public struct IndexedTable<Index: TypedIndex, Element>: Sequence {
 }
 
 extension IndexedTable: Sendable where Element: Sendable {}
+
+extension ServiceID: TypedIndex {
+  @inlinable public var number: Int { Int(index) }
+}

@@ -1,0 +1,107 @@
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+
+// How clients choose a member, and how they detect that one is unusable.
+extension ClientContext {
+  /// Returns the member to which the clients of `load` send their next request.
+  public mutating func nextEndpoint(of load: LoadIndex) -> MemberIndex {
+    probeAvoidedMembers(load)
+    if loads[load].plan.memberChoice == .leader,
+      let leader = engine.groups[loads[load].cluster].leader, canConnect(load, to: leader)
+    {
+      return leader
+    }
+    return loads[load].endpoints.next(at: engine.now)
+  }
+
+  /// Probes the members that `load` is avoiding and whose backoff has expired.
+  mutating func probeAvoidedMembers(_ load: LoadIndex) {
+    let now = now
+    for member in loads[load].endpoints.dialled(at: now) {
+      if isUnusable(member, for: load) {
+        loads[load].endpoints.failed(member, at: now)
+      } else {
+        loads[load].endpoints.answered(member)
+      }
+    }
+  }
+
+  public func canConnect(_ load: LoadIndex, to member: MemberIndex) -> Bool {
+    engine.isServing(member) && !engine.isCut(loads[load].path(to: member))
+  }
+
+  /// Makes `load` avoid `member` after a failed request, if the next request would fail too.
+  public mutating func avoidIfUnusable(_ member: MemberIndex, for load: LoadIndex) {
+    guard loads[load].endpoints.members.contains(member), !isKeepAlivePending(load, member),
+      isUnusable(member, for: load)
+    else { return }
+    loads[load].endpoints.failed(member, at: engine.now)
+    // Clients that fail over address a cluster as a whole, as they would through its load balancer.
+    let peers = engine.groups[engine.cluster(of: member)].members
+    if loads[load].plan.failsOver, peers.allSatisfy({ isUnusable($0, for: load) }) {
+      for peer in peers { loads[load].endpoints.failed(peer, at: engine.now) }
+    }
+  }
+
+  /// Returns whether `member` is unresponsive, or knows no leader while another endpoint does.
+  public func isUnusable(_ member: MemberIndex, for load: LoadIndex) -> Bool {
+    if !canConnect(load, to: member) || engine.runtimes[member].isPaused { return true }
+    guard engine.members[member].knownLeader == .none else { return false }
+    // A learner never campaigns, so it keeps naming a leader that is gone.
+    return loads[load].endpoints.members.contains { other in
+      canConnect(load, to: other) && engine.members[other].knownLeader != .none
+        && !engine.members[other].node.isLearner
+    }
+  }
+
+  /// Starts or cancels the keepalive timeouts of all connections after a fault has begun or ended.
+  public mutating func updateKeepAliveTimeouts() {
+    for load in loads.indices {
+      guard let timeout = loads[load].plan.keepAlive else { continue }
+      for member in loads[load].members {
+        if engine.runtimes[member].isPaused || engine.isCut(loads[load].path(to: member)) {
+          closeConnection(of: load, to: member, within: timeout)
+        } else {
+          loads[load].connectionCloses[member] = nil
+        }
+      }
+    }
+  }
+
+  /// Closes the connection from `load` to `member` after `timeout`, unless it closes earlier or the
+  /// member responds again.
+  mutating func closeConnection(
+    of load: LoadIndex, to member: MemberIndex, within timeout: SimDuration
+  ) {
+    guard now + timeout < loads[load].connectionCloses[member]?.time ?? .distantFuture else {
+      return
+    }
+    loads[load].connectionCloses[member] = (now + timeout, timeout)
+    schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
+  }
+
+  /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
+  private func isKeepAlivePending(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
+    loads[load].connectionCloses[member].map { now < $0.time } ?? false
+  }
+
+  /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
+  /// operations that were waiting on it, oldest first.
+  public mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex)
+    -> [OperationID]
+  {
+    guard let close = loads[load].connectionCloses[member], close.time == now else { return [] }
+    if close.timeout == loads[load].plan.keepAlive {
+      let labels = engine.plan.labels(region: loads[load].plan.region)
+      engine.emit(.count(.keepAliveTimeouts, labels, 1))
+    }
+    loads[load].endpoints.failed(member, at: engine.now)
+    return loads[load].deadlines.all.filter {
+      operations.member(serving: $0) == member && !operations[$0].kind.namesService
+    }
+  }
+}

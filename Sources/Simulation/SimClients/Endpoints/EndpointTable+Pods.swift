@@ -1,0 +1,52 @@
+import FedsimControlPlane
+import FedsimFederation
+import FedsimSimEngine
+import FedsimSimKernel
+
+// The pods of one service in one cluster.
+extension EndpointTable {
+  public func cluster(ofPod pod: PodIndex) -> Int { sites[nodes[pods[pod].node].site].cluster }
+
+  /// Returns the number of running pods of `service` in `cluster`; nil for an unknown service.
+  public func runningCount(of service: Int, in cluster: Int) -> Int? {
+    guard service < podsByService.count else { return nil }
+    return podsByService[service].count { self.cluster(ofPod: $0) == cluster && isRunning($0) }
+  }
+
+  /// Returns the pods that `service` has ever had in `cluster`, and whether each is running.
+  public func podStates(of service: Int, in cluster: Int) -> [(pod: PodIndex, isRunning: Bool)] {
+    podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map { ($0, isRunning($0)) }
+  }
+
+  /// Returns the nodes in the layout of `cluster` on which a pod of `service` answers.
+  public func answeringNodes(of service: Int, in cluster: Int, at now: SimTime) -> [Int] {
+    podsByService[service].filter { self.cluster(ofPod: $0) == cluster && answers($0, at: now) }
+      .map { pods[$0].node.number - nodeOffsets[cluster] }
+  }
+
+  /// Returns the pods in `cluster` that the fault with this index hits, with their nodes in its
+  /// layout. The first call chooses them for all clusters, beginning with the leader. If too few
+  /// pods run, it also takes those that earlier faults keep down.
+  public mutating func victims(
+    ofFault fault: Int, service: Int, group: Int?, count: Int, in cluster: Int
+  )
+    -> [(id: ObjectID, node: Int)]
+  {
+    if podsByFault[fault] == nil {
+      let all = podsByService[service].filter { pod in
+        let own = self.cluster(ofPod: pod)
+        let exists = pods[pod].hasStarted && pods[pod].stopsAt == .distantFuture
+        return exists && own < states.count
+          && groups[own].number == group ?? groups[own].number
+      }
+      let (leader, running) = (leaders[service], all.filter(isRunning))
+      let ranked =
+        running.filter { $0 == leader } + running.filter { $0 != leader }
+        + all.filter { !isRunning($0) }
+      podsByFault[fault] = Array(ranked.prefix(count))
+    }
+    return (podsByFault[fault] ?? []).filter { self.cluster(ofPod: $0) == cluster }.map {
+      (pods[$0].id, pods[$0].node.number - nodeOffsets[cluster])
+    }
+  }
+}

@@ -1,0 +1,223 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// The state of one member's gRPC server: the client requests that it has accepted.
+public struct RequestServer: Sendable {
+  var deadlines: DeadlineQueue<OperationID> = DeadlineQueue()
+  var hasDeadlineEvent: Bool = false
+  /// The reads that wait until the member has the version that their session has seen.
+  var heldReads: [OperationID] = []
+  /// The processors that walk ranges, copy large values and send watch events.
+  public var copying: ProcessorPool
+  var backend: BackendCommits
+
+  init(_ runtime: MemberRuntime, in plan: Plan, seed: UInt64) {
+    let group = plan.groups[runtime.cluster]
+    var phase = Draws(seed: seed, .tickPhase, runtime.station.key, 1)
+    copying = ProcessorPool(count: group.sharedProcessors ?? MachinePlan.processors)
+    backend = BackendCommits(
+      interval: MachinePlan.backendInterval, limit: MachinePlan.backendLimit,
+      commit: group.machine.backendCommit,
+      phase: phase.duration(below: MachinePlan.backendInterval))
+  }
+}
+
+// How a member receives and executes a request.
+extension ClientContext {
+  /// Accepts the request of `id` at its member. Returns true if it can be served at once; otherwise
+  /// it has been refused, or `requestProcessed` will follow.
+  public mutating func receiveRequest(_ id: OperationID) -> Bool {
+    let (member, now) = (operations[id].member, now)
+    if engine.deferIfPaused(member, RequestEvent.requestArrived(id)) { return false }
+    engine.addToDigest(id.request.rawValue)
+    guard engine.isServing(member) else {
+      fail(id, from: member, .refused)
+      return false
+    }
+    operations[id].times.arrived = now
+    let cluster = engine.cluster(of: member)
+    servers[member].deadlines.append(id, deadline: now + engine.groups[cluster].plan.requestTimeout)
+    scheduleDeadline(at: member)
+    let (work, bytes) = (engine.groups[cluster].plan.machine.request, payloadBytes(of: id))
+    let wakeUp = engine.groups[cluster].plan.machine.wakeUp
+    guard work > .zero || wakeUp > .zero || bytes > 0 else { return true }
+    let ready = queueValueCopy(bytes, at: member, from: engine.process(work, at: member))
+    schedule(RequestEvent.requestProcessed(id), for: member, at: ready)
+    return false
+  }
+
+  /// Returns when `member` will have done `other` work and copied `bytes` of values if it begins at
+  /// `time`.
+  public mutating func queueValueCopy(
+    _ bytes: Int, after other: SimDuration = .zero, at member: MemberIndex, from time: SimTime
+  ) -> SimTime {
+    let work =
+      other + engine.groups[engine.cluster(of: member)].plan.machine.request(carrying: bytes)
+    return work > .zero ? servers[member].copying.admit(at: time, cost: work) : time
+  }
+
+  /// Returns the member that is to execute the request of `id` now. Returns nil if the request has
+  /// to wait, or has been forwarded, refused or handled as a manual edit.
+  public mutating func admit(_ id: OperationID) -> MemberIndex? {
+    let (member, kind) = (operations[id].member, operations[id].kind)
+    if engine.deferIfPaused(member, RequestEvent.requestProcessed(id)) { return nil }
+    guard engine.members[member].isUp else { return nil }
+    let unblocked = engine.members[member].backendHeldUntil
+    if unblocked > now, isReading(id), !kind.namesService {
+      schedule(RequestEvent.requestProcessed(id), for: member, at: unblocked)
+      return nil
+    }
+    operations[id].times.processed = now
+    let isManualEdit = loads[operations[id].load].plan.isByHand
+    if kind.changesObjects, !isManualEdit, let owner = objectOwner,
+      owner != engine.cluster(of: member), !isOfAPIServer(id)
+    {
+      forward(id, from: member, to: owner)
+    } else if engine.members[member].node.isLearner, !kind.isServedByLearners {
+      fail(id, from: member, .learner)
+    } else if isManualEdit {
+      editFederatedCopy(id, at: member)
+    } else {
+      return member
+    }
+    return nil
+  }
+
+  /// Executes the read or write of the operation `id`.
+  public mutating func execute(_ id: OperationID, at member: MemberIndex) {
+    let (key, value, load) = (operations[id].key, operations[id].value, operations[id].load)
+    switch operations[id].kind {
+    case .serializableGet, .serializableRange: respond(to: id, from: member)
+    case .linearizableGet, .linearizableRange: engine.read(request: id.request, at: member)
+    case .update:
+      // The member's store stands for the watch cache that it feeds.
+      let expected =
+        updates[id]?.expected ?? engine.members[member].store.record(of: key)?.modRevision
+      let guarded = TxnRequest(
+        compares: [Compare(key, .equal, .modRevision(expected ?? Revision(0)))],
+        success: [.put(PutRequest(key, value))], failure: [.range(RangeRequest(key))])
+      propose(.txn(guarded), for: id, at: member)
+    case .put where mayExceedLimit(value, at: member):
+      propose(.put(PutRequest(key, value)), for: id, at: member)
+    case .put: propose(mutation: .put(key, value), for: id, at: member)
+    case .compareAndSwap:
+      let expected = engine.members[member].store.record(of: key)?.modRevision ?? Revision(0)
+      propose(mutation: .compareAndSwap(key, expected: expected, value), for: id, at: member)
+    case .delete where federation?.shared != nil:
+      // When all clusters write the same objects, a deletion is a version that the others merge.
+      federation?.shared?.expectDeletion(value.identity)
+      propose(mutation: .put(key, value.asTombstone), for: id, at: member)
+    case .delete:
+      let deletion = federation?.setup.deletion(
+        of: key, in: engine.members[member].store, engine.keys.catalogue, at: engine.now)
+      propose(.mutations([deletion ?? .delete(key)]), for: id, at: member)
+    case .deleteRange:
+      let range = loads[load].range(from: key, in: engine.keys)
+      propose(.deleteRange(DeleteRangeRequest(range)), for: id, at: member)
+    case .txn:
+      let keys = transactionKeys(from: key, of: load).map { KeyID($0) }
+      let puts = TxnRequest(success: keys.map { .put(PutRequest($0, value)) })
+      propose(.txn(puts), for: id, at: member)
+    case .lease, .watch, .resolve, .call:
+      preconditionFailure("the owner of the operation did not execute it")
+    }
+  }
+
+  /// Returns the consecutive keys that a transaction writes. In a federation they stay among those
+  /// of one region, because other keys belong to another cluster.
+  private func transactionKeys(from key: KeyID, of load: LoadIndex) -> Range<UInt32> {
+    let keys = key.index..<key.index + UInt32(loads[load].plan.shape.puts)
+    guard isFederated else { return keys }
+    let own = engine.keys.range(from: key, span: nil, of: loads[load].keyBlock, allRegions: false)
+    return keys.clamped(to: own.lower.index..<own.upper.index)
+  }
+
+  /// Proposes `command` after the checks of etcd's server (v3rpc/key.go, v3rpc/quota.go).
+  public mutating func propose(_ command: Command, for id: OperationID, at member: MemberIndex) {
+    guard ownsKey(of: id, member) else { return fail(id, from: member, .notOwner) }
+    if let error = RequestLimits().refusal(of: command, engine.members[member].store.options) {
+      return fail(id, from: member, .etcd(error))
+    }
+    // Beyond the quota, the client gets its error once the alarm has been applied.
+    let isOverQuota = engine.members[member].store.isOverQuota(for: command)
+    if isOverQuota { operations[id].failure = .etcd(.noSpace) }
+    if engine.members[member].knownLeader != .none { operations[id].times.proposed = now }
+    engine.propose(
+      isOverQuota ? noSpaceAlarmCommand(of: member) : command, request: id.request, at: member)
+  }
+
+  /// Proposes a small write, which cannot exceed any limit.
+  private mutating func propose(mutation: Mutation, for id: OperationID, at member: MemberIndex) {
+    guard ownsKey(of: id, member) else { return fail(id, from: member, .notOwner) }
+    if engine.members[member].knownLeader != .none { operations[id].times.proposed = now }
+    engine.propose(mutation, request: id.request, at: member)
+  }
+
+  /// Returns whether the cluster of `member` may write the key of the operation `id`.
+  private func ownsKey(of id: OperationID, _ member: MemberIndex) -> Bool {
+    !isFederated || isOfAPIServer(id)
+      || engine.keys.catalogue.owner(of: operations[id].key) == engine.cluster(of: member)
+  }
+
+  /// Returns whether `id` comes from an API server, whose writes stay in its own cluster.
+  private func isOfAPIServer(_ id: OperationID) -> Bool {
+    loads[operations[id].load].plan.apiServerZone != nil
+  }
+
+  /// Returns whether `value` is over 1 MiB, or the member's database is within 32 MiB of its quota.
+  private func mayExceedLimit(_ value: Value, at member: MemberIndex) -> Bool {
+    value.sizeInBytes > 1 << 20
+      || engine.members[member].store.backendSize + 1 << 25
+        > engine.members[member].store.options.quotaInBytes
+  }
+
+  /// Returns the command with which `member` raises the NOSPACE alarm.
+  func noSpaceAlarmCommand(of member: MemberIndex) -> Command {
+    let alarm = StoreAlarm(member: engine.members[member].id.rawValue, .noSpace)
+    return .alarm(AlarmRequest(alarm, isRaised: true))
+  }
+
+  /// Changes or deletes a federated copy directly, bypassing the cluster that owns the object.
+  private mutating func editFederatedCopy(_ id: OperationID, at member: MemberIndex) {
+    let key = operations[id].key
+    guard let copy = engine.members[member].store.record(of: key) else {
+      return fail(id, from: member, .notFound)
+    }
+    let edit: Mutation =
+      operations[id].kind == .delete
+      ? .delete(key) : .compareAndSwap(key, expected: copy.modRevision, operations[id].value)
+    engine.propose(edit, request: id.request, at: member)
+  }
+
+  /// Forwards the request of `id` from `member` to another `cluster` of the federation.
+  mutating func forward(_ id: OperationID, from member: MemberIndex, to cluster: ClusterID) {
+    guard let target = federation?.transport.localMembers[cluster],
+      let path = federation?.path(from: engine.cluster(of: member), to: cluster)
+    else { return fail(id, from: member, .notOwner) }
+    let payload = operations[id].kind.isRead ? 0 : Int(operations[id].value.sizeInBytes)
+    (operations[id].forwarder, operations[id].member) = (member, target)
+    guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .forward)
+    else { return }
+    schedule(RequestEvent.requestArrived(id), for: target, at: arrival)
+  }
+
+  /// Records the time for the client writes that `member` is about to forward to its leader.
+  public mutating func recordLeaderForwardingTimes(at member: MemberIndex) {
+    for i in 0..<engine.output.messages.count
+    where engine.output.messages[i].message.type == .propose {
+      for entry in engine.output.messages[i].message.entries {
+        guard case .client(let id)? = Member.request(of: entry).map(RequestOwner.init),
+          operations.member(serving: id) == member
+        else { continue }
+        operations[id].times.forwardedToLeader = now
+        operations[id].times.forwardingWait = engine.members[member].scheduler.lastWait
+      }
+    }
+  }
+}

@@ -1,0 +1,124 @@
+import FedsimPlans
+import FedsimResults
+import FedsimSimKernel
+import FedsimStatistics
+
+/// The metrics, timeline and violations of a run, as its observers collect them.
+public struct RunRecords: Sendable {
+  private struct MetricSeriesKey: Hashable {
+    var metric: Metric
+    var labels: Labels
+    var window: ExpectRule.Window?
+    var phase: RunPhase?
+  }
+
+  /// The finished records, which do not include the counters and distributions below.
+  public private(set) var metrics: [MetricRecord] = []
+  public private(set) var timeline: [TimelineEvent] = []
+  public private(set) var violations: [SafetyViolation] = []
+  package private(set) var downtimes: [Downtime] = []
+  private var counters: [MetricSeriesKey: Int64] = [:]
+  private var distributions: [MetricSeriesKey: Histogram] = [:]
+
+  public init() {}
+
+  /// Adds `amount` to a counter, which starts at zero.
+  public mutating func count(
+    _ metric: Metric, _ labels: Labels, _ amount: Int64, window: ExpectRule.Window? = nil
+  ) {
+    counters[MetricSeriesKey(metric: metric, labels: labels, window: window), default: 0] += amount
+  }
+
+  /// Records that an outage which `metric` measures has lasted for `age` when the run ends.
+  public mutating func markUnrecovered(_ metric: Metric, _ labels: Labels, age: SimDuration) {
+    guard age > .zero else { return }
+    let key = MetricSeriesKey(metric: .unrecovered, labels: labels.with(kind: metric.rawValue))
+    counters[key] = max(counters[key] ?? 0, age.nanoseconds)
+  }
+
+  /// Records the `periods` that a metric of downtime has counted, if there are any.
+  public mutating func addDowntime(
+    _ metric: Metric, _ labels: Labels, _ periods: [ExpectRule.Window]
+  ) {
+    if !periods.isEmpty {
+      downtimes.append(Downtime(metric: metric, labels: labels, periods: periods))
+    }
+  }
+
+  /// Records which of the `parts` of an outage is in progress when the run ends.
+  public mutating func markStillBlocked(_ parts: Metric, _ labels: Labels) {
+    counters[MetricSeriesKey(metric: .stillBlockedBy, labels: labels.with(outage: parts))] = 1
+  }
+
+  /// Adds one value to a distribution.
+  public mutating func sample(
+    _ metric: Metric, _ labels: Labels, _ value: Int64, window: ExpectRule.Window? = nil,
+    phase: RunPhase? = nil
+  ) {
+    let key = MetricSeriesKey(metric: metric, labels: labels, window: window, phase: phase)
+    distributions[key, default: Histogram()].record(value)
+  }
+
+  /// Adds the metrics and violations of `other`, whose series must differ from these.
+  public mutating func merge(_ other: RunRecords) {
+    metrics += other.sortedMetrics() + other.sortedMetrics(ofPhases: true)
+    downtimes += other.downtimes
+    for violation in other.violations { addViolation(violation) }
+  }
+
+  /// Adds one finished record for each of `values` that is not nil.
+  public mutating func add(
+    _ labels: Labels, _ values: KeyValuePairs<Metric, Int64?>, window: ExpectRule.Window? = nil,
+    phase: RunPhase? = nil
+  ) {
+    for case (let metric, let value?) in values {
+      metrics.append(
+        MetricRecord(
+          metric: metric, labels: labels, window: window, phase: phase, value: .scalar(value)))
+    }
+  }
+
+  /// Adds a finished distribution, unless it is empty.
+  public mutating func add(
+    _ metric: Metric, _ labels: @autoclosure () -> Labels, _ histogram: Histogram,
+    window: ExpectRule.Window? = nil, phase: RunPhase? = nil
+  ) {
+    guard histogram.count > 0 else { return }
+    metrics.append(
+      MetricRecord(
+        metric: metric, labels: labels(), window: window, phase: phase,
+        value: .distribution(histogram)))
+  }
+
+  /// Adds an event to the timeline. The limit keeps a storm of pre-votes from filling the memory.
+  public mutating func addToTimeline(_ event: TimelineEvent) {
+    if timeline.count < 20_000 { timeline.append(event) }
+  }
+
+  /// Adds a violation, unless there are 100 already.
+  public mutating func addViolation(_ violation: SafetyViolation) {
+    if violations.count < 100 { violations.append(violation) }
+  }
+
+  public mutating func addViolation(of invariant: String, at time: SimTime, _ text: String) {
+    addViolation(SafetyViolation(invariant: invariant, time: time.nanoseconds, text: text))
+  }
+
+  /// Returns the metrics of the whole run or those of its phases, ordered by name, labels, phase
+  /// and window.
+  public func sortedMetrics(ofPhases: Bool = false) -> [MetricRecord] {
+    // Each series occurs once, so the sort makes the order of the dictionaries irrelevant.
+    var all = self
+    for (key, value) in counters { all.add(key.labels, [key.metric: value], window: key.window) }
+    for (key, histogram) in distributions {
+      all.add(key.metric, key.labels, histogram, window: key.window, phase: key.phase)
+    }
+    return all.metrics.filter { ($0.phase != nil) == ofPhases }.ordered { a, b in
+      if a.metric != b.metric { return a.metric.rawValue < b.metric.rawValue }
+      if a.labels != b.labels { return a.labels < b.labels }
+      if a.phase != b.phase { return a.phase?.index ?? 0 < b.phase?.index ?? 0 }
+      guard let first = a.window else { return b.window != nil }
+      return b.window.map { first < $0 } ?? false
+    }
+  }
+}

@@ -1,0 +1,195 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+
+/// Samples the causes of replication lag, and detects a federation that cannot keep up.
+public struct LagSampler: Sendable {
+  @Indirect private var setup: FederationSetup
+  /// Every pair of clusters between which copies are replicated.
+  private let links: [FederationLink]
+  /// The number of samples to skip before the next one. Large federations are sampled less often.
+  private var samplesToSkip = 0
+  /// By cause, the missing copies summed over all samples. By Little's law this is proportional to
+  /// the total lag that the cause accounts for.
+  private var waiting: [LagCause: Int64] = [:]
+  private var overload = OverloadMeter()
+  /// Whether the last sample found copies that a cluster lacked because of an outage.
+  private var hadOutage: Bool = false
+  /// Whether the hub's workers have been busy without a break since a cluster was unreachable.
+  private var areWorkersHeldByOutage: Bool = false
+
+  public init(_ federation: FederationState) {
+    let (setup, hasServices) = (federation.setup, federation.plan.exportsServices)
+    self.setup = setup
+    let clusters = (0..<setup.clusterCount).map { ClusterID($0) }
+    links = clusters.flatMap { importer in
+      // Every cluster exports the endpoints of its services, even if a hub owns all other objects.
+      let origins =
+        hasServices ? clusters.filter { $0 != importer } : setup.origins(ofCopiesAt: importer)
+      return origins.map { FederationLink(origin: $0, importer: importer) }
+    }
+  }
+
+  /// Attributes every copy that is missing now to the cause of its delay.
+  public mutating func sample(
+    _ transport: FederationTransport, _ ledger: StalenessLedger, _ engine: Engine
+  ) {
+    samplesToSkip -= 1
+    guard samplesToSkip < 0 else { return }
+    samplesToSkip = links.count / 2_000
+    let undelivered = ledger.rememberedCount
+    var missing: [LagCause: Int64] = [:]
+    var copies = 0
+    // The longest backlog of any cluster that is up and reachable.
+    var longestReachable = 0
+    for link in undelivered > 0 ? links : [] {
+      let count = ledger.unseenCount(
+        from: ReplicaID(link.origin), at: ReplicaID(link.importer))
+      guard count > 0 else { continue }
+      let cause = lagCause(on: link, transport, engine)
+      missing[cause, default: 0] += Int64(count)
+      copies += count
+      if !cause.isOutage { longestReachable = max(longestReachable, count) }
+    }
+    // Changes that a hub has not placed yet are missing too, though from no particular cluster.
+    if let hub = setup.authority, undelivered > copies {
+      let cause = isDown(hub, transport, engine) ? .outage : hubLagCause(transport) ?? .transit
+      missing[cause, default: 0] += Int64(undelivered - copies)
+    }
+    let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
+    for (cause, count) in ranked { waiting[cause, default: 0] += count }
+    // The backlog of a lost cluster is not an overload. Neither are workers that wait for it, which
+    // they do until their calls time out.
+    let cause = ranked.first { !$0.key.isOutage }?.key
+    areWorkersHeldByOutage =
+      cause == .workers && engine.disruptions.hasOccurred
+      && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
+    let hasOutage = missing[.outage] != nil || missing[.agentRestart] != nil
+    let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
+    let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
+    let made = Int64(ledger.committedCount)
+    overload.sample(
+      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(backlog)),
+      bottleneck: isLimit && hasOutage == hadOutage ? cause?.rawValue : nil)
+    hadOutage = hasOutage
+  }
+
+  private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: Engine)
+    -> Bool
+  {
+    for link in links where isInterrupted(link, transport, engine) { return true }
+    return false
+  }
+
+  /// Returns the pairs of clusters between which the copies on `link` travel.
+  private func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
+    let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
+    return [(link.origin, relay), (relay, link.importer)].filter { $0.0 != $0.1 }
+  }
+
+  /// Returns whether a cluster on the way of `link` is down or cut off.
+  private func isInterrupted(
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    for (from, to) in hops(of: link) {
+      let paths = [transport.path(from: from, to: to), transport.path(from: to, to: from)]
+      let isCut = paths.compactMap(\.self).contains(where: engine.network.isCut)
+      if isCut || isDown(from, transport, engine) || isDown(to, transport, engine) { return true }
+    }
+    return false
+  }
+
+  /// Returns what currently delays the copies on `link`.
+  public func lagCause(
+    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause {
+    if isInterrupted(link, transport, engine) {
+      let isRestarting = !transport.hubLeases[link.importer].isLeading
+      return isRestarting && engine.disruptions.activeCount == 0 ? .agentRestart : .outage
+    }
+    if link.origin == setup.authority, let cause = hubLagCause(transport) {
+      return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
+    }
+    for (from, to) in hops(of: link) {
+      if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
+    }
+    if setup.placement?.rollout != nil { return .rollout }
+    switch setup.strategy {
+    case .gossip: return .gossip
+    case .snapshotDiff: return .listInterval
+    default: return .transit
+    }
+  }
+
+  private func isDown(
+    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
+  }
+
+  /// Returns what delays the hub's controllers; nil if nothing does.
+  private func hubLagCause(_ transport: FederationTransport) -> LagCause? {
+    switch transport.agents[setup.center].hubBlocker {
+    case .writeLimit: .hubWriteLimit
+    case .callLimit: .callLimit
+    case .workers: .workers
+    case .retryBackoff: .retryBackoff
+    default: nil
+    }
+  }
+
+  /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
+  private func mirrorLagCause(
+    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause? {
+    let now = engine.now
+    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+    let isCongested = Congestion.DelayCause.allCases.contains {
+      engine.network.congestion.backlog(by: $0, on: link, at: now) >= OverloadMeter.saturatedWait
+    }
+    switch transport.agents[to].mirrorBlocker(of: from) {
+    case .writeLimit: return .copyWriteLimit
+    case .exportLimit: return .exportLimit
+    case .debounce: return .debounce
+    case .claims: return .claims
+    case .callLimit: return .callLimit
+    case .stopped: return .mirrorStopped
+    case .reconnectBackoff:
+      // A mirror of full lists also waits between two lists.
+      return setup.strategy == .snapshotDiff && transport.agents[to].hasConnection(to: from)
+        ? .listInterval : .reconnectBackoff
+    case _ where isCongested: return .link
+    case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
+    case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
+    case .batchLimit: return .batchLimit
+    case .copyWorkers: return .copyWorkers
+    case .listing where setup.strategy != .snapshotDiff: return .relist
+    case .silence(let since)
+    where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
+      // Once the watch has timed out, the silence is that of an attempt to reconnect.
+      return transport.agents[to].isOpeningWatch(of: from) ? .connectRetry : .deadStream
+    case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
+    default: return nil
+    }
+  }
+
+  private func isRetransmitting(between a: ClusterID, and b: ClusterID, _ engine: Engine) -> Bool {
+    [(a, b), (b, a)].contains { from, to in
+      let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+      return engine.network.congestion.backlog(by: .loss, on: link, at: engine.now) > .zero
+    }
+  }
+
+  /// Adds the share of the lag that each cause accounts for, and the worst overload.
+  public func addMetrics(to records: inout RunRecords) {
+    overload.addMetrics(cluster: "federation", to: &records)
+    let total = LagCause.allCases.reduce(Int128(0)) { $0 + Int128(waiting[$1] ?? 0) }
+    for cause in LagCause.allCases {
+      let share = waiting[cause].map { Int64(Int128($0) * 1_000_000 / total) }
+      records.add(Labels([.init(.kind, cause.rawValue)]), [.lagShare: share])
+    }
+  }
+}

@@ -1,0 +1,167 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftCore
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// Summarizes where the latency of a finished run was spent, and computes its lower bound from
+/// distances and median disks.
+struct Attributor {
+  @Indirect private var plan: Plan
+  private let groups: IndexedTable<ClusterID, Group>
+  private let runtimes: IndexedTable<MemberIndex, MemberRuntime>
+  private let loads: IndexedTable<LoadIndex, Load>
+  private let clients: ClientMetrics
+  private let clusters: ClusterMetrics
+  private let watchRoutes: [(key: WriteToWatcherPath, value: Int64)]
+
+  init(
+    _ context: ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
+    watchRoutes: [WriteToWatcherPath: Int64]
+  ) {
+    (plan, groups, runtimes) = (context.engine.plan, context.engine.groups, context.engine.runtimes)
+    (loads, self.clients, self.clusters) = (context.loads, clients, clusters)
+    self.watchRoutes = watchRoutes.byDescendingCount
+  }
+
+  /// Returns the attribution of each kind of operation, by cluster and client region, in `phase` or
+  /// in the whole run.
+  func attributions(in phase: RunPhase?) -> [Attribution] {
+    let byLocation = Dictionary(grouping: loads.indices) {
+      [loads[$0].cluster.number, loads[$0].plan.region]
+    }
+    .ordered { $0.key.lexicographicallyPrecedes($1.key) }
+    return Attribution.Operation.allCases.flatMap { operation in
+      byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase) }
+    }
+  }
+
+  /// Returns the attribution of `operation` for loads with the same cluster and region; nil if they
+  /// completed no such operation.
+  private func attribution(
+    of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?
+  ) -> Attribution? {
+    var sum = ClientMetrics.LatencyBreakdown()
+    for phase in phase.map({ [$0] }) ?? RunPhase.allCases {
+      for part in own.map({ clients.loads[$0].phases[phase.index].breakdowns[operation.index] }) {
+        sum.parts.merge(part.parts)
+        sum.deciders.merge(part.deciders)
+        sum.leaders.merge(part.leaders)
+      }
+    }
+    guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
+      let tail = sum.parts.mean(from: 985_000, to: 995_000)
+    else { return nil }
+    let load = loads[own[0]]
+    let isWrite = operation == .write || operation == .update
+    let group = groups[
+      (isWrite && load.plan.apiServerZone == nil ? plan.federation?.owner : nil) ?? load.cluster]
+    let decided = max(1, sum.deciders.byDescendingCount.reduce(0) { $0 + $1.value })
+    let deciders = sum.deciders.byDescendingCount.map { id, count in
+      Attribution.Decider(
+        member: runtimes[group.member(of: id)].name,
+        shareInPartsPerMillion: count * 1_000_000 / decided)
+    }
+    var leaders = sum.leaders.byDescendingCount.map { (group.member(of: $0.key), $0.value) }
+    if leaders.isEmpty { leaders = [(clusters.longestServingLeader(of: group), 1)] }
+    let bounds =
+      operation == .watch
+      ? watchRoutes.filter { own.contains($0.key.watcher) }.map {
+        (lowerBound(of: $0.key), $0.value)
+      }
+      : leaders.map { (lowerBound(of: operation, load, in: group, leader: $0.0), $0.1) }
+    var result = Attribution(
+      operation: operation, cluster: groups[load.cluster].plan.name,
+      region: plan.regions[load.plan.region].name, count: sum.parts.count,
+      meanLatency: mean.latency,
+      meanParts: mean.parts, p99Latency: tail.latency, p99Parts: tail.parts, deciders: deciders,
+      floor: Self.weightedMean(bounds))
+    result.phase = phase
+    return result
+  }
+
+  /// Returns the mean of `bounds`, with the members of the first, which must be the most frequent.
+  private static func weightedMean(_ bounds: [(Attribution.Floor, Int64)])
+    -> Attribution.Floor
+  {
+    let total = Int128(max(1, bounds.reduce(0) { $0 + $1.1 }))
+    func mean(_ part: (Attribution.Floor) -> Int64) -> Int64 {
+      Int64(bounds.reduce(Int128(0)) { $0 + Int128(part($1.0)) * Int128($1.1) } / total)
+    }
+    return Attribution.Floor(
+      clientRoundTrip: mean(\.clientRoundTrip), leaderRoundTrip: mean(\.leaderRoundTrip),
+      quorumRoundTrip: mean(\.quorumRoundTrip), disk: mean(\.disk),
+      leader: bounds.first?.0.leader ?? "", decider: bounds.first?.0.decider ?? "")
+  }
+
+  /// Returns the lowest possible latency of `operation` for `load` while `leader` leads `group`.
+  private func lowerBound(
+    of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex
+  ) -> Attribution.Floor {
+    var servers = load.endpoints.members.filter { group.members.contains($0) }
+    if servers.isEmpty { servers = [group.firstMember] }
+    switch load.plan.memberChoice {
+    case .inTurn: break
+    case .leader: servers = [leader]
+    case .nearest, .own: servers = [servers[0]]
+    }
+    let quorum = quorumPath(from: leader, needsDisk: operation == .write || operation == .update)
+    let toServer = servers.reduce(0) { sum, server in
+      sum + plan.delay(from: load.station, to: runtimes[server].station)
+        + plan.delay(from: runtimes[server].station, to: load.station)
+    }
+    let toLeader = servers.reduce(0) { $0 + delay($1, leader) + delay(leader, $1) }
+    // A keepalive needs no quorum.
+    return Attribution.Floor(
+      clientRoundTrip: toServer / Int64(servers.count),
+      leaderRoundTrip: toLeader / Int64(servers.count),
+      quorumRoundTrip: operation == .keepAlive ? 0 : quorum.roundTrip, disk: quorum.disk,
+      leader: runtimes[leader].name, decider: runtimes[quorum.decider].name)
+  }
+
+  /// Returns the lowest possible delay of a watch event. Its client round trip is the writer's way
+  /// to its member plus the event's way to the watcher, and its leader round trip is the way from
+  /// the writer's member through the leader to the watcher's member.
+  private func lowerBound(of route: WriteToWatcherPath) -> Attribution.Floor {
+    let quorum = quorumPath(from: route.leader, needsDisk: true)
+    let toMember = plan.delay(
+      from: loads[route.writer].station, to: runtimes[route.writeMember].station)
+    let toWatcher = plan.delay(
+      from: runtimes[route.watchMember].station, to: loads[route.watcher].station)
+    return Attribution.Floor(
+      clientRoundTrip: toMember + toWatcher,
+      leaderRoundTrip: delay(route.writeMember, route.leader)
+        + delay(route.leader, route.watchMember),
+      quorumRoundTrip: quorum.roundTrip, disk: quorum.disk, leader: runtimes[route.leader].name,
+      decider: runtimes[quorum.decider].name)
+  }
+
+  /// Returns the median one-way delay between two members in nanoseconds.
+  private func delay(_ from: MemberIndex, _ to: MemberIndex) -> Int64 {
+    from == to ? 0 : plan.delay(from: runtimes[from].station, to: runtimes[to].station)
+  }
+
+  /// Returns the voter whose acknowledgment completes the quorum of `leader` at median delays, with
+  /// its round trip and, if it `needsDisk`, its median fsync.
+  private func quorumPath(
+    from leader: MemberIndex, needsDisk: Bool
+  ) -> (roundTrip: Int64, disk: Int64, decider: MemberIndex) {
+    let group = groups[runtimes[leader].cluster]
+    let paths = group.members.filter { !group.plan(of: $0).isLearner }.map { member in
+      let fsync = try? QuantileTable(group.plan(of: member).disk).quantile(partsPerMillion: 500_000)
+      let roundTrip = delay(leader, member) + delay(member, leader)
+      return (roundTrip: roundTrip, disk: needsDisk ? fsync ?? 0 : 0, decider: member)
+    }
+    return paths.ordered { $0.roundTrip + $0.disk < $1.roundTrip + $1.disk }[paths.count / 2]
+  }
+}
+
+extension Dictionary where Key: Comparable, Value == Int64 {
+  /// The entries with the highest count first, and in order of their keys where counts are equal.
+  fileprivate var byDescendingCount: [(key: Key, value: Int64)] {
+    ordered { ($1.value, $0.key) < ($0.value, $1.key) }
+  }
+}

@@ -1,0 +1,160 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimStatistics
+
+extension ClientMetrics {
+  /// The regions that have clients other than the users of Kubernetes clusters, ascending.
+  private var clientRegions: [Int] {
+    Set(plan.loads.filter { !plan.isEndUsers($0) }.map(\.region)).ordered()
+  }
+
+  /// Adds the metrics of the whole run and of each window. Those of the queues must be in `records`
+  /// already, because pending requests count as failures of an overloaded cluster.
+  func addMetrics(
+    until end: SimTime, leaderTrouble: [ClusterID], to records: inout RunRecords
+  ) {
+    let isOverloaded = records.metrics.contains(where: \.isRequestOverload)
+    for (index, window) in windows.all.enumerated() {
+      addLatencies(window: window, to: &records) { tally, metric in
+        guard window == nil else { return tally.windowLatencies[index][metric] }
+        return tally.phases.reduce(into: Histogram()) { $0.merge($1.latencies[metric]) }
+      }
+      let from = max(window?.from ?? 0, measuredFrom.nanoseconds)
+      let length = Int128(max(1, min(window?.to ?? .max, end.nanoseconds) - from))
+      for region in clientRegions {
+        let sum = Counts(summing: loads.filter { $0.region == region }.map { $0.counts[index] })
+        let counted = sum.offered - (isOverloaded ? 0 : sum.pending)
+        let hasUpdates = plan.loads.contains { load in
+          load.region == region && load.mix.contains { $0.operation == .update }
+        }
+        records.add(
+          plan.labels(region: region),
+          [
+            .operationsOffered: sum.offered, .operationsSucceeded: sum.succeeded,
+            .operationsFailed: sum.failed, .operationsPending: sum.pending,
+            .okRatio: counted > 0 ? sum.succeeded * 1_000_000 / counted : nil,
+            .unavailable: window == nil ? availability[region].unservedShare : nil,
+            .okRate: Int64(Int128(sum.completed) * 1_000_000_000_000 / length),
+            .writeRate: Int64(Int128(sum.completedWrites) * 1_000_000_000_000 / length),
+            .conflicts: hasUpdates ? sum.conflicts : nil,
+          ], window: window)
+        addCountsByLoad(in: region, window: index, isOverloaded: isOverloaded, to: &records)
+        for (error, count) in sum.errors.ordered(by: { $0.key.text < $1.key.text }) {
+          records.add(
+            plan.labels(region: region, kind: error.text), [.errors: count], window: window)
+        }
+      }
+    }
+    // Without any disturbance, the longest gap between successes is ordinary latency.
+    let isUndisturbed =
+      leaderTrouble.isEmpty && phases.disturbances.isEmpty
+      && loads.allSatisfy { $0.counts[0].failed == 0 }
+    for region in clientRegions {
+      records.add(plan.labels(region: region), [.absent: absences[region].total?.nanoseconds])
+      for cluster in Set(loads.filter { $0.region == region }.map(\.cluster)).ordered() {
+        let isSpared =
+          plan.spares(cluster.number) && !leaderTrouble.contains(cluster)
+          && loads.allSatisfy { $0.cluster != cluster || $0.counts[0].failed == 0 }
+        addOutages(of: cluster, in: region, isUndisturbed: isUndisturbed || isSpared, to: &records)
+      }
+    }
+  }
+
+  /// Adds the counts of each load, if an expectation needs them.
+  private func addCountsByLoad(
+    in region: Int, window index: Int, isOverloaded: Bool, to records: inout RunRecords
+  ) {
+    guard plan.needsMetricsByLoad else { return }
+    for (tally, load) in zip(loads, plan.loads)
+    where tally.region == region && !plan.isEndUsers(load) {
+      let sum = tally.counts[index]
+      let counted = sum.offered - (isOverloaded ? 0 : sum.pending)
+      records.add(
+        Labels(plan.labels(region: region).pairs + [.init(.load, load.name)]),
+        [
+          .operationsOffered: sum.offered, .operationsSucceeded: sum.succeeded,
+          .operationsFailed: sum.failed, .operationsPending: sum.pending,
+          .okRatio: counted > 0 ? sum.succeeded * 1_000_000 / counted : nil,
+        ], window: windows.all[index])
+    }
+  }
+
+  /// Returns the latencies and counts of each phase.
+  func metricsByPhase() -> [MetricRecord] {
+    var records = RunRecords()
+    for phase in RunPhase.allCases {
+      addLatencies(phase: phase, to: &records) { $0.phases[phase.index].latencies[$1] }
+      for region in clientRegions {
+        let own = loads.filter { $0.region == region }
+        let sum = Counts(summing: own.map { $0.phases[phase.index].counts })
+        records.add(
+          plan.labels(region: region),
+          [
+            .operationsOffered: sum.succeeded + sum.failed + sum.pending,
+            .operationsSucceeded: sum.succeeded, .operationsFailed: sum.failed,
+            .operationsPending: sum.pending,
+          ], phase: phase)
+      }
+    }
+    return records.sortedMetrics(ofPhases: true)
+  }
+
+  /// Adds the distribution that `histogram` returns for each load and index in `latencyMetrics`.
+  private func addLatencies(
+    window: ExpectRule.Window? = nil, phase: RunPhase? = nil, to records: inout RunRecords,
+    histogram: (LoadMeasurements, Int) -> Histogram
+  ) {
+    for (tally, load) in zip(loads, plan.loads) {
+      let pairs = plan.labels(cluster: tally.cluster, region: tally.region).pairs
+      let labels = Labels(pairs + [.init(.load, load.name)])
+      for (index, metric) in Self.latencyMetrics.enumerated() {
+        records.add(metric, labels, histogram(tally, index), window: window, phase: phase)
+      }
+    }
+  }
+
+  private func addOutages(
+    of cluster: ClusterID, in region: Int, isUndisturbed: Bool, to records: inout RunRecords
+  ) {
+    let (labels, found) = (plan.labels(cluster: cluster, region: region), outages[cluster][region])
+    let members = plan.groups.flatMap { group in group.members.map { "\(group.name)/\($0.name)" } }
+    let isHealthy = isUndisturbed && max(found.reads.downtime, found.writes.downtime) == .zero
+    let longest = max(found.reads.longestGap, found.writes.longestGap)
+    records.add(labels, [.outage: isHealthy ? 0 : longest.nanoseconds])
+    for (kind, meter) in [(nil, found.all), ("read", found.reads), ("write", found.writes)] {
+      let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
+      records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
+      if kind != nil { records.addDowntime(.unserved, Labels(pairs), meter.gaps) }
+      records.markUnrecovered(.unserved, Labels(pairs), age: meter.unrecovered)
+      if meter.unrecovered > .zero, let stage = meter.stages.finalStage {
+        records.markStillBlocked(.downtimeStage, Labels(pairs).with(kind: stage.rawValue))
+      }
+      for (wait, time) in meter.stages.total {
+        let stage = [
+          Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),
+        ]
+        records.add(Labels(pairs + stage), [.downtimeStage: time.nanoseconds])
+      }
+    }
+  }
+}
+
+extension ClientMetrics.Counts {
+  fileprivate init(summing parts: [Self]) {
+    self.init()
+    for part in parts {
+      offered += part.offered
+      succeeded += part.succeeded
+      failed += part.failed
+      pending += part.pending
+      completed += part.completed
+      completedWrites += part.completedWrites
+      conflicts += part.conflicts
+      errors.merge(part.errors, uniquingKeysWith: +)
+    }
+  }
+}

@@ -1,0 +1,302 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimStatistics
+
+/// Measures the clients' operations: counts, latencies and their parts, and outages.
+struct ClientMetrics: Sendable {
+  /// The operations of one load in one window or phase. Offered = succeeded + failed + pending.
+  struct Counts: Sendable {
+    var offered: Int64 = 0, succeeded: Int64 = 0, failed: Int64 = 0, pending: Int64 = 0
+    /// The successes, and the successful writes, that ended in the window, whenever they were due.
+    /// Rates use these, so that a long latency does not look like a low rate.
+    var completed: Int64 = 0, completedWrites: Int64 = 0
+    /// The transactions of guarded updates that found their key changed.
+    var conflicts: Int64 = 0
+    var errors: [RequestFailure: Int64] = [:]
+  }
+
+  /// The latency parts of some operations, and how often each member led or completed the quorum.
+  struct LatencyBreakdown: Sendable {
+    var parts: PartHistogram = PartHistogram()
+    var deciders: MemberTally = MemberTally()
+    var leaders: MemberTally = MemberTally()
+  }
+
+  /// The measurements of one load in one phase of the run.
+  struct PhaseMeasurements: Sendable {
+    var counts: Counts = Counts()
+    /// The latencies of successful operations, by index in `latencyMetrics`.
+    var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
+    /// The breakdowns by index in `Attribution.Operation.allCases`.
+    var breakdowns: [LatencyBreakdown] = Attribution.Operation.allCases.map { _ in
+      LatencyBreakdown()
+    }
+  }
+
+  /// The measurements of one load.
+  struct LoadMeasurements: Sendable {
+    /// The cluster that the load used at the start of the run.
+    let cluster: ClusterID
+    let region: Int
+    /// The time from which the load starts no further operations.
+    let stop: SimTime
+    /// The counts by index in `Windows.all`.
+    var counts: [Counts]
+    /// The latencies by index in `Windows.all`, then in `latencyMetrics`. Those of the whole run
+    /// stay empty, because they are the sum over the phases.
+    var windowLatencies: [[Histogram]]
+    var phases: [PhaseMeasurements] = RunPhase.allCases.map { _ in PhaseMeasurements() }
+  }
+
+  static let latencyMetrics: [Metric] = [
+    .writeLatency, .readLatency, .staleReadLatency, .resolveLatency, .updateLatency,
+    .keepAliveLatency, .callLatency,
+  ]
+
+  static let callLatencyIndex: Int = 6
+
+  @Indirect var plan: Plan
+  let windows: Windows
+  var phases: PhaseTracker
+  var series: StepSeries
+  private(set) var measuredFrom: SimTime
+  private(set) var loads: IndexedTable<LoadIndex, LoadMeasurements>
+  /// The outages by cluster and client region.
+  var outages: IndexedTable<ClusterID, [RegionOutages]>
+  /// The availability by client region.
+  private(set) var availability: [AvailabilityMeter]
+  /// For each region, the time for which its clients were lost with it, and since when they are.
+  private(set) var absences: [(total: SimDuration?, since: SimTime?)]
+  /// The phase in which each operation in flight was offered, by its slot.
+  private var offeredIn: [RunPhase] = []
+
+  /// Creates empty metrics. `clusters` is the cluster that each load uses.
+  init(_ engine: Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
+    let (plan, windows) = (engine.plan, Windows(engine.plan))
+    self.plan = plan
+    (self.windows, measuredFrom) = (windows, engine.measuredFrom)
+    phases = PhaseTracker(loads: plan.loads.count)
+    series = StepSeries(
+      until: engine.end, regions: plan.regions.map(\.name),
+      clientRegions: Set(plan.loads.filter { !plan.isEndUsers($0) }.map(\.region)).count)
+    loads = IndexedTable(
+      zip(clusters, plan.loads).map { cluster, load in
+        LoadMeasurements(
+          cluster: cluster, region: load.region,
+          stop: load.during.map { .zero + $0.end } ?? .distantFuture,
+          counts: windows.all.map { _ in Counts() },
+          windowLatencies: windows.all.map { _ in PhaseMeasurements().latencies })
+      })
+    (availability, absences) = (
+      plan.regions.map { _ in AvailabilityMeter() }, plan.regions.map { _ in (nil, nil) }
+    )
+    outages = IndexedTable()
+    beginMeasuring(at: measuredFrom)
+  }
+
+  mutating func beginMeasuring(at start: SimTime) {
+    measuredFrom = start
+    let regions = plan.regions.map { _ in RegionOutages(from: start) }
+    outages = IndexedTable(repeating: regions, count: plan.groups.count)
+  }
+
+  /// Changes the counts of `load` in every window that contains `time`.
+  private mutating func updateCounts(
+    _ load: LoadIndex, at time: SimTime, _ change: (inout Counts) -> Void
+  ) {
+    for window in windows.all.indices where windows.contain(time, window) {
+      if window > 0 || time >= measuredFrom { change(&loads[load].counts[window]) }
+    }
+  }
+
+  mutating func recordOffer(_ request: RequestSnapshot, at now: SimTime) {
+    let (load, slot) = (request.load, Int(request.id.slot))
+    updateCounts(load, at: now) { $0.offered += 1 }
+    // A lease or a watch goes on after its load has stopped starting new ones.
+    let stop = now < loads[load].stop ? loads[load].stop : .distantFuture
+    outages[loads[load].cluster][loads[load].region].recordOffer(request, at: now, until: stop)
+    while offeredIn.count <= slot { offeredIn.append(.normal) }
+    offeredIn[slot] = phases.recordOffer(of: load, at: now)
+  }
+
+  mutating func recordEnd(
+    _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
+    _ engine: Engine
+  ) {
+    let (load, now, isRead) = (operation.load, engine.now, operation.kind.isRead)
+    let (cluster, region, latency) = (
+      loads[load].cluster, loads[load].region, now - operation.intended
+    )
+    if succeeded {
+      outages[cluster][region].recordSuccess(isRead: isRead, at: now, latency: latency)
+      updateCounts(load, at: now) {
+        $0.completed += 1
+        if !isRead { $0.completedWrites += 1 }
+      }
+    } else {
+      outages[cluster][region].recordFailure(id, operation)
+    }
+    guard operation.isMeasured else { return }
+    let phase = countOutcome(id, operation, latency: latency, succeeded: succeeded).index
+    guard succeeded else { return }
+    let (metric, attribution) = operation.kind.metrics
+    loads[load].phases[phase].latencies[metric].record(latency.nanoseconds)
+    for window in 1..<windows.all.count where windows.contain(operation.intended, window) {
+      loads[load].windowLatencies[window][metric].record(latency.nanoseconds)
+    }
+    series.record(
+      latency: latency.nanoseconds, metric: metric, due: operation.intended, in: region, at: now)
+    guard let attribution else { return }
+    let server = engine.members[operation.member].id
+    var update = update
+    update?.addLatency(of: operation.times, server: server, until: now)
+    let parts = update?.latency ?? LatencySplit.parts(of: operation, server: server, until: now)
+    var (leader, decider) = (operation.times.commit.leader, operation.times.commit.decider)
+    if !operation.kind.changesObjects {
+      let current = engine.groups[engine.cluster(of: operation.member)].leader
+      (leader, decider) = (
+        current.map { engine.members[$0].id } ?? .none, operation.times.read.decider
+      )
+    }
+    loads[load].phases[phase].breakdowns[attribution].record(
+      latencyParts: parts, total: latency, leader: leader, quorumCompletedBy: decider)
+  }
+
+  /// Counts a measured operation that has ended, and returns the phase to which it belongs.
+  private mutating func countOutcome(
+    _ id: OperationID, _ operation: Operation, latency: SimDuration, succeeded: Bool
+  ) -> RunPhase {
+    let (load, due, error) = (operation.load, operation.intended, operation.failure ?? .unanswered)
+    let phase = phases.recordEnd(
+      of: load, due: due, offeredIn: offeredIn[Int(id.slot)], latency: latency, succeeded: succeeded
+    )
+    availability[loads[load].region].finished(due, succeeded: succeeded)
+    if succeeded {
+      loads[load].phases[phase.index].counts.succeeded += 1
+      updateCounts(load, at: due) { $0.succeeded += 1 }
+    } else {
+      loads[load].phases[phase.index].counts.failed += 1
+      series.recordFailure(due: operation.intended, in: loads[load].region)
+      updateCounts(load, at: due) { $0.failed += 1 }
+      recordError(error, of: load, at: due)
+    }
+    return phase
+  }
+
+  /// Counts writes that were not simulated as successes. They have no latency.
+  mutating func recordSkippedWrites(_ count: Int64, of load: LoadIndex, at now: SimTime) {
+    guard now >= measuredFrom else { return }
+    loads[load].phases[phases.current.index].counts.succeeded += count
+    updateCounts(load, at: now) {
+      ($0.offered, $0.succeeded) = ($0.offered + count, $0.succeeded + count)
+      ($0.completed, $0.completedWrites) = ($0.completed + count, $0.completedWrites + count)
+    }
+  }
+
+  mutating func recordError(_ error: RequestFailure, of load: LoadIndex, at time: SimTime) {
+    updateCounts(load, at: time) { $0.errors[error, default: 0] += 1 }
+  }
+
+  mutating func recordConflict(of load: LoadIndex, at time: SimTime) {
+    updateCounts(load, at: time) { $0.conflicts += 1 }
+  }
+
+  /// Records the latency `parts` of an event that a watcher of `load` has received.
+  mutating func recordWatchEvent(
+    of load: LoadIndex, _ parts: [Int64], latency: SimDuration, _ commit: CommitTrace
+  ) {
+    loads[load].phases[phases.current.index].breakdowns[Attribution.Operation.watch.index]
+      .record(
+        latencyParts: parts, total: latency, leader: commit.leader,
+        quorumCompletedBy: commit.decider)
+  }
+
+  /// Uncounts an operation whose client was lost with its region, because nobody waits for it.
+  mutating func withdraw(_ id: OperationID, _ operation: Operation) {
+    guard operation.isMeasured else { return }
+    phases.withdraw(of: operation.load, due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
+    updateCounts(operation.load, at: operation.intended) { $0.offered -= 1 }
+  }
+
+  /// Records that the clients of `load` were lost with their region, or have come back.
+  mutating func setLost(_ isLost: Bool, _ load: LoadIndex, at now: SimTime) {
+    let region = loads[load].region
+    let (total, since) = absences[region]
+    if isLost {
+      outages[loads[load].cluster][region].endGaps(at: now)
+      absences[region] = (total ?? .zero, since ?? now)
+    } else if let since {
+      absences[region] = ((total ?? .zero) + max(.zero, now - max(since, measuredFrom)), nil)
+    }
+  }
+
+  /// Closes the operations, outages and absences that last until `end`. An operation in flight has
+  /// failed if it has waited long enough to count as an outage, and is pending otherwise.
+  mutating func finish(at end: SimTime, _ context: ClientContext) {
+    for load in loads.indices {
+      let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
+      for id in context.loads[load].deadlines.all where context.operations.contains(id) {
+        var operation = context.operations[id]
+        guard operation.isMeasured else { continue }
+        if end - operation.intended >= threshold {
+          operation.failure = .unanswered
+          _ = countOutcome(id, operation, latency: end - operation.intended, succeeded: false)
+        } else {
+          let phase = phases.phase(due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
+          loads[load].phases[phase.index].counts.pending += 1
+          updateCounts(load, at: operation.intended) { $0.pending += 1 }
+        }
+      }
+    }
+    phases.finish(at: end)
+    for load in loads.indices {
+      setLost(false, load, at: end)
+      outages[loads[load].cluster][loads[load].region].finish(at: end)
+    }
+  }
+}
+
+extension ClientMetrics.LatencyBreakdown {
+  fileprivate mutating func record(
+    latencyParts parts: [Int64], total latency: SimDuration, leader: MemberID,
+    quorumCompletedBy decider: MemberID
+  ) {
+    self.parts.record(parts, latency: latency.nanoseconds)
+    deciders.add(decider)
+    leaders.add(leader)
+  }
+}
+
+extension Attribution.Operation {
+  /// The position in `allCases`.
+  var index: Int {
+    switch self {
+    case .write: 0
+    case .read: 1
+    case .update: 2
+    case .keepAlive: 3
+    case .watch: 4
+    }
+  }
+}
+
+extension LoadPlan.Operation {
+  /// The operation's index in `ClientMetrics.latencyMetrics`, and that of its breakdown, if any.
+  fileprivate var metrics: (latency: Int, breakdown: Int?) {
+    switch self {
+    case .put, .delete, .compareAndSwap, .txn, .deleteRange: (0, Attribution.Operation.write.index)
+    case .linearizableGet, .linearizableRange: (1, Attribution.Operation.read.index)
+    case .serializableGet, .serializableRange: (2, nil)
+    case .resolve: (3, nil)
+    case .update: (4, Attribution.Operation.update.index)
+    case .lease, .watch: (5, Attribution.Operation.keepAlive.index)
+    case .call: (ClientMetrics.callLatencyIndex, nil)
+    }
+  }
+}

@@ -1,0 +1,246 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimStatistics
+
+/// The loads and members that a change passed on its way from a writer to a watcher.
+struct WriteToWatcherPath: Hashable, Comparable, Sendable {
+  var watcher: LoadIndex
+  var writer: LoadIndex
+  /// The member that served the write, the leader, and the member that served the watch.
+  var writeMember: MemberIndex
+  var leader: MemberIndex
+  var watchMember: MemberIndex
+
+  static func < (a: WriteToWatcherPath, b: WriteToWatcherPath) -> Bool {
+    (a.watcher, a.writer, a.writeMember, a.leader, a.watchMember)
+      < (b.watcher, b.writer, b.writeMember, b.leader, b.watchMember)
+  }
+}
+
+/// Measures the delay of watch events, and checks the watch invariants.
+struct WatchObserver: Sendable {
+  /// The measurements of the watchers that use one cluster from one region.
+  private struct WatchMeasurements: Sendable {
+    let cluster: ClusterID
+    let region: Int
+    /// The name of the load, if delays are recorded for each.
+    let load: String?
+    var events: Int64 = 0, relists: Int64 = 0, resumes: Int64 = 0, progress: Int64 = 0
+    /// The number of events that had not been received when the run ended.
+    var pending: Int64 = 0
+    /// The delays since the write was due and since it was committed, by writing region and window.
+    var delays: [[(total: Histogram, sinceCommit: Histogram)]]
+  }
+
+  /// The number of events that took each route.
+  private(set) var routes: [WriteToWatcherPath: Int64] = [:]
+  /// The watchers. The checker is nil until a watcher has started, and while it is lost.
+  private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
+    []
+  private var tallies: [WatchMeasurements] = []
+  /// The changes of each cluster that has watchers.
+  private var logs: IndexedTable<ClusterID, ChangeLog?>
+  private let windows: Windows
+  private let isByLoad: Bool
+
+  init(_ context: ClientContext) {
+    (windows, isByLoad) = (Windows(context.engine.plan), context.engine.plan.needsMetricsByLoad)
+    logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
+    for load in context.loads where load.plan.mix.contains(where: { $0.operation == .watch }) {
+      let group = context.engine.groups[load.cluster]
+      let first = group.members.first { !group.joinsLater($0) } ?? group.firstMember
+      logs[load.cluster] = ChangeLog(
+        memberCount: group.members.count, of: context.engine.members[first].store)
+      guard tallyIndex(of: load) == nil else { continue }
+      let empty = windows.all.map { _ in (total: Histogram(), sinceCommit: Histogram()) }
+      let delays = context.engine.plan.regions.map { _ in empty }
+      tallies.append(
+        WatchMeasurements(
+          cluster: load.cluster, region: load.plan.region, load: isByLoad ? load.plan.name : nil,
+          delays: delays))
+    }
+    tallies = tallies.ordered { $0.cluster < $1.cluster }
+  }
+
+  private func tallyIndex(of load: Load) -> Int? {
+    tallies.firstIndex {
+      $0.cluster == load.cluster && $0.region == load.plan.region
+        && $0.load ?? load.plan.name == load.plan.name
+    }
+  }
+
+  /// Records a revision that `member` was the first to apply.
+  mutating func recordNewRevision(
+    _ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: Engine
+  ) {
+    let (cluster, previous) = (engine.cluster(of: member), Revision(origin.revision.rawValue - 1))
+    guard logs[cluster] != nil else { return }
+    var events: [WatchEvent] = []
+    if case .events(let found, _) = engine.members[member].store.events(after: previous, limit: 1) {
+      events = found
+    }
+    logs[cluster]?.append(origin, events)
+    guard let oldest = oldestNeededPosition(in: cluster) else { return }
+    logs[cluster]?.forget(before: oldest)
+  }
+
+  /// Returns the oldest position in the cluster's change log that a watcher still needs. To save
+  /// time, it returns nil except after every 4,096th change.
+  private mutating func oldestNeededPosition(in cluster: ClusterID) -> Int? {
+    guard let log = logs[cluster], (log.history.end - log.history.start) % 4_096 == 0 else {
+      return nil
+    }
+    return watchers.indices.filter { tallies[watchers[$0].tally].cluster == cluster }
+      .compactMap { watchers[$0].checker?.oldestNeededPosition(in: log) }
+      .reduce(log.history.end, min)
+  }
+
+  mutating func recordApplied(
+    _ revision: Revision, by member: MemberIndex, _ engine: Engine
+  ) {
+    logs[engine.cluster(of: member)]?.applied(
+      revision, by: engine.position(of: member), at: engine.now)
+  }
+
+  mutating func recordCompaction(at member: MemberIndex, _ engine: Engine) {
+    logs[engine.cluster(of: member)]?.compacted(
+      upTo: engine.members[member].store.compactedRevision)
+  }
+
+  mutating func consume(
+    _ observation: WatchObservation, of watcher: Int, _ context: ClientContext,
+    _ clients: inout ClientMetrics, into results: inout RunRecords
+  ) {
+    if case .created(let load, let range) = observation {
+      return watchers.append((load, range, tallyIndex(of: context.loads[load]) ?? 0, nil))
+    }
+    let (load, tally) = (watchers[watcher].load, watchers[watcher].tally)
+    let (cluster, isMeasuring) = (tallies[tally].cluster, context.engine.isMeasuring)
+    guard let log = logs[cluster] else { preconditionFailure("a watched cluster has no log") }
+    var violations: [WatchChecker.Violation]?
+    switch observation {
+    case .created: break
+    case .started(let revision):
+      let wantsPrevious = context.loads[load].plan.shape.wantsPrevious
+      watchers[watcher].checker = WatchChecker(
+        watchers[watcher].range, from: revision, wantsPrevious: wantsPrevious, in: log)
+    case .connected: watchers[watcher].checker?.resume()
+    case .stopped: watchers[watcher].checker = nil
+    case .resumed: tallies[tally].resumes += 1
+    case .received(let events, let member, let sent):
+      if isMeasuring { tallies[tally].events += Int64(events.count) }
+      violations = watchers[watcher].checker?.check(events, in: log)
+      for event in events {
+        recordEventLatency(
+          event.revision, in: log, of: watcher, from: member, sent, context.engine, &clients)
+      }
+    case .progress(let revision):
+      if isMeasuring { tallies[tally].progress += 1 }
+      violations = watchers[watcher].checker?.checkProgress(to: revision, in: log)
+    case .compacted(let revision):
+      tallies[tally].relists += 1
+      violations = watchers[watcher].checker?.checkCompaction(to: revision)
+    case .relisted(let duration):
+      let labels = context.engine.plan.labels(cluster: cluster, region: tallies[tally].region)
+      if isMeasuring { results.sample(.watchRelistTime, labels, duration.nanoseconds) }
+    }
+    for (invariant, text) in violations ?? [] {
+      let name = context.loads[load].plan.name
+      results.addViolation(of: invariant, at: context.now, "watcher \(watcher) of \(name): \(text)")
+    }
+  }
+
+  /// Records how long the change at `revision` took from its writer to `watcher`.
+  private mutating func recordEventLatency(
+    _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
+    _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
+  ) {
+    guard let origin = log.origin(of: revision), let writer = origin.writer,
+      origin.intended >= engine.measuredFrom
+    else { return }
+    let (load, commit) = (watchers[watcher].load, origin.commit)
+    recordDelay(of: origin, from: writer.load, to: watcher, until: engine.now, engine.plan)
+    let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
+    let parts = LatencySplit.parts(
+      of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
+    )
+    clients.recordWatchEvent(of: load, parts, latency: engine.now - origin.intended, commit)
+    let route = WriteToWatcherPath(
+      watcher: load, writer: writer.load, writeMember: writer.member,
+      leader: engine.groups[engine.cluster(of: member)].member(of: commit.leader),
+      watchMember: member)
+    routes[route, default: 0] += 1
+  }
+
+  private mutating func recordDelay(
+    of origin: ChangeLog.Origin, from writer: LoadIndex, to watcher: Int, until end: SimTime,
+    _ plan: Plan
+  ) {
+    let (tally, region) = (watchers[watcher].tally, plan.loads[writer].region)
+    let sinceCommit = end - min(origin.commit.committed, end)
+    for window in windows.all.indices where windows.contain(origin.intended, window) {
+      tallies[tally].delays[region][window].total.record((end - origin.intended).nanoseconds)
+      tallies[tally].delays[region][window].sinceCommit.record(sinceCommit.nanoseconds)
+    }
+  }
+
+  /// Counts each event that has not been received by `end` with its delay so far, so that a watcher
+  /// that has fallen behind does not look fast.
+  private mutating func recordPendingEvents(
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+  ) {
+    for (index, watcher) in watchers.enumerated() {
+      guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
+      else { continue }
+      for position in (log.history.start..<log.history.end).reversed() {
+        let change = log.history[position]
+        if change.revision < next { break }
+        guard watcher.range.contains(KeyID(UInt32(change.key))),
+          let origin = log.origin(of: change.revision), let writer = origin.writer,
+          origin.intended >= engine.measuredFrom
+        else { continue }
+        tallies[watcher.tally].pending += 1
+        // An event that has only just left says nothing about the delay yet.
+        guard end - origin.intended >= OutageMeter.shortestOutage else { continue }
+        recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
+        let region = engine.plan.regions[tallies[watcher.tally].region].name
+        results.markUnrecovered(
+          .watchDelay, Labels([.init(.to, region)]), age: end - origin.intended)
+      }
+    }
+  }
+
+  /// Adds the watch metrics.
+  mutating func finish(
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+  ) {
+    recordPendingEvents(at: end, engine, into: &results)
+    for region in Set(tallies.map(\.region)).ordered() {
+      func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
+        tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }
+      }
+      results.add(
+        engine.plan.labels(region: region),
+        [
+          .watchEvents: sum(\.events), .watchRelists: sum(\.relists), .watchResumes: sum(\.resumes),
+          .watchProgress: sum(\.progress), .watchEventsPending: sum(\.pending),
+        ])
+    }
+    for tally in tallies {
+      for (from, delays) in tally.delays.enumerated() {
+        let place = engine.plan.labels(cluster: tally.cluster, from: from, to: tally.region)
+        let labels = Labels(place.pairs + (tally.load.map { [.init(.load, $0)] } ?? []))
+        for (window, delay) in zip(windows.all, delays) {
+          results.add(.watchDelay, labels, delay.total, window: window)
+          results.add(.watchCommitDelay, labels, delay.sinceCommit, window: window)
+        }
+      }
+    }
+  }
+}

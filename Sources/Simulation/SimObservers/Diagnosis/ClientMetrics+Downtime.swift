@@ -1,0 +1,134 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+extension ClientMetrics {
+  /// Gaps shorter than this are not examined. They are attributed to the first stage found later.
+  private static let shortestGap: SimDuration = .milliseconds(100)
+
+  /// Updates the stage of every region whose clients have been without an answer for a while.
+  mutating func sampleDowntime(_ context: ClientContext, _ clusters: ClusterMetrics) {
+    let now = context.now
+    for load in (0..<loads.count).lazy.map(LoadIndex.init) {
+      let (cluster, region) = (loads[load].cluster, loads[load].region)
+      for i in outages[cluster][region].meters.indices {
+        guard let start = outages[cluster][region].meters[i].gapStart,
+          now - start >= Self.shortestGap,
+          var request = outages[cluster][region].meters[i].newest, request.load == load
+        else { continue }
+        if context.operations.contains(request.id) {
+          request = RequestSnapshot(request.id, context.operations[request.id])
+        }
+        let stage = context.downtimeStage(of: request, clusters)
+        outages[cluster][region].meters[i].enter(
+          .init(stage: stage, member: request.member), at: now)
+      }
+    }
+  }
+}
+
+extension ClientContext {
+  /// Returns what keeps `request`, the newest of its region, from succeeding.
+  fileprivate func downtimeStage(
+    of request: RequestSnapshot, _ clusters: ClusterMetrics
+  ) -> DowntimeStage {
+    switch request.failure {
+    case .noEndpoint, .unavailable: return .noEndpoints
+    case .etcd, .tooLargeToSend, .notOwner, .notFound: return .rejected
+    default: break
+    }
+    if let call = request.call {
+      guard call.deadFor != nil else { return .unreachable }
+      return servingSites(of: call.service).isEmpty ? .noEndpoints : .deadEndpoints
+    }
+    if request.kind.namesService, engine.plan.federation?.system.forwardsLookups == true {
+      return stage(ofRoutedLookup: request, clusters)
+    }
+    let (member, load, entry) = (request.member, request.load, request.forwarder ?? request.member)
+    let cluster = engine.cluster(of: member)
+    let (peers, leader) = (engine.groups[cluster].members, engine.groups[cluster].reachableLeader)
+    let needsLeader = !request.kind.isSerializableRead && !request.kind.namesService
+    let hasAlternative = loads[load].endpoints.members.contains { other in
+      other != entry && canServe(other, load, needsLeader: needsLeader)
+    }
+    if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
+      return leaderlessStage(of: cluster, clusters)
+    }
+    if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
+      if hasAlternative { return .clientTimeout }
+      if engine.runtimes[entry].startsAt != nil { return .startUp }
+      return loads[load].endpoints.members.count < peers.count ? .pinnedMember : .unreachable
+    }
+    if entry != member, let path = federation?.path(from: engine.cluster(of: entry), to: cluster),
+      engine.network.isCut(path) || !engine.members[member].isUp
+    {
+      return .unreachable
+    }
+    if needsLeader, engine.members[member].node.lead == .none {
+      return engine.members[member].options.preVote ? .election : .forcedElection
+    }
+    if engine.runtimes[member].catchUp != nil { return .catchUp }
+    if engine.members[member].backendHeldUntil > now { return .backendBlocked }
+    if needsLeader, let leader, request.sent < engine.runtimes[leader].electedAt ?? .zero {
+      return .lostRequest
+    }
+    if request.failure != nil { return .clientPause }
+    return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  private func leaderlessStage(of cluster: ClusterID, _ clusters: ClusterMetrics) -> DowntimeStage {
+    let peers = engine.groups[cluster].members
+    if peers.contains(where: { engine.reachesQuorum($0) }) {
+      return clusters.electionStage(of: cluster)
+    }
+    return peers.contains { engine.runtimes[$0].startsAt != nil } ? .startUp : .noQuorum
+  }
+
+  /// Returns what keeps a lookup of Consul or Nomad from succeeding.
+  private func stage(ofRoutedLookup request: RequestSnapshot, _ clusters: ClusterMetrics)
+    -> DowntimeStage
+  {
+    let (load, plan) = (request.load, loads[request.load].plan)
+    let (home, cluster) = (
+      engine.cluster(of: request.forwarder ?? request.member), engine.cluster(of: request.member)
+    )
+    let peers = engine.groups[cluster].members
+    let known = loads[load].endpoints.members
+    guard known.contains(where: { canServe($0, load, needsLeader: false) }) else {
+      return known.count < engine.groups[home].members.count ? .pinnedMember : .unreachable
+    }
+    let paths = [
+      federation?.path(from: home, to: cluster), federation?.path(from: cluster, to: home),
+    ]
+    let isCut = paths.contains { $0.map(engine.network.isCut) == true }
+    // The paths between clusters belong to their first members, which may be cut off alone.
+    let isClusterCut =
+      isCut && engine.reachesQuorum(peers[0])
+      && engine.reachesQuorum(engine.groups[home].firstMember)
+    if isClusterCut || !peers.contains(where: { engine.isRunning($0) }) {
+      let hasAlternative = plan.endpointsIn == nil && request.failure != .clusterUnreachable
+      return hasAlternative ? .deadServer : .unreachable
+    }
+    if plan.consistency(of: request.kind) != .stale, engine.groups[cluster].reachableLeader == nil {
+      return leaderlessStage(of: cluster, clusters)
+    }
+    if request.failure == .noClusterLeader { return .clientPause }
+    return engine.disruptions.hasOccurred ? .deadServer : .slowRequests
+  }
+
+  /// Returns whether `member` would answer a request of `load` now.
+  private func canServe(_ member: MemberIndex, _ load: LoadIndex, needsLeader: Bool) -> Bool {
+    guard canConnect(load, to: member), !engine.runtimes[member].isPaused else { return false }
+    guard needsLeader else { return true }
+    guard let leader = engine.groups[engine.cluster(of: member)].reachableLeader else {
+      return false
+    }
+    return !engine.members[member].node.isLearner && engine.reaches(member, from: leader)
+  }
+}

@@ -1,0 +1,283 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// Everything that measures or checks a run. Observers receive the observations of each event after
+/// it has been handled, and get only read access to the system, so they cannot change the run.
+public struct Observers: Sendable {
+  /// The interval between samples of queues. Samples follow events and schedule none.
+  private static let sampleInterval: SimDuration = .milliseconds(100)
+
+  public var probe: Probe?
+  /// The events that a trace has not taken yet; nil if the run is not traced.
+  public var traced: [RunEvent]?
+  /// A copy of `Engine.tracesSystem`, because reading that here would copy the engine.
+  public var tracesSystem: Bool = false
+  private var records: RunRecords = RunRecords()
+  private var clusters: ClusterMetrics
+  private var clients: ClientMetrics
+  private var outages: OutageMetrics?
+  private var calls: CallMetrics?
+  private var capacity: CapacityMetrics?
+  private var reads: ReadMetrics
+  private var leases: LeaseObserver
+  private var watches: WatchObserver
+  private var federation: FederationMetrics
+  private var kubernetes: [KubernetesObserver] = []
+  /// The rollouts as the hub sees them; nil without a step at a hub.
+  private var hubRollouts: (observer: RolloutObserver, recorder: KubernetesRecorder)?
+  private var queues: QueueMonitor
+  private var nextSample: SimTime = .zero
+  /// Whether a leader, a role or a fault has changed since downtime was last sampled.
+  private var hasStateChanged: Bool = false
+  /// Whether the run is over, so that the durations which are still reported have been cut short.
+  public var isClosing: Bool = false
+
+  public init(_ context: ClientContext) {
+    let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
+    clusters = ClusterMetrics(context.engine)
+    clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
+    outages = OutageMetrics(plan)
+    calls = CallMetrics(context)
+    reads = ReadMetrics(regionCount: plan.regions.count)
+    leases = LeaseObserver(context)
+    watches = WatchObserver(context)
+    federation = FederationMetrics(plan)
+    if let hub = plan.steps.first(where: { $0.route == .hub })?.group {
+      hubRollouts = (
+        RolloutObserver(stepNames: plan.steps.map(\.text)), KubernetesRecorder(plan, group: hub)
+      )
+    }
+    queues = QueueMonitor(
+      clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters),
+      loads: context.loads.map(\.plan))
+  }
+
+  /// Takes `now` from the caller, because reading it here can copy the engine.
+  mutating func consume(_ observation: RunObservation, at now: SimTime, _ context: ClientContext) {
+    switch observation {
+    case .engine(let observation): consume(observation, context.engine)
+    case .operationOffered(let request):
+      clients.recordOffer(request, at: now)
+      outages?.recordOffer(of: request.load, at: now)
+    case .operationEnded(let id, let index, .abandoned, _):
+      clients.withdraw(id, context.endedOperations[index])
+    case .operationEnded(let id, let index, let outcome, let update):
+      recordEnd(
+        id, context.endedOperations[index], succeeded: outcome == .succeeded, update, context.engine
+      )
+    case .updateConflicted(let load, let time): clients.recordConflict(of: load, at: time)
+    case .writesSkipped(let load, let count):
+      clients.recordSkippedWrites(Int64(count), of: load, at: now)
+    case .clientsLost(let load): clients.setLost(true, load, at: now)
+    case .clientsReturned(let load): clients.setLost(false, load, at: now)
+    case .read(_, let staleness, _, let from, let to):
+      reads.recordRead(staleness, from: from, to: to)
+      if from != to, context.isFederated {
+        clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
+      }
+    case .resolved(let region, let isLocal, let deadFor):
+      reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor)
+      if deadFor != nil { federation.record(.wrongAnswer, at: now) }
+    case .callsEnded(let ended):
+      calls?.record(ended, at: now)
+      probe?.calls += ended
+    case .hiddenFailures(let failures, let load, let began):
+      calls?.record(hidden: failures, of: load, began: began)
+    case .capacityChanged(let sample):
+      capacity = capacity.take() ?? CapacityMetrics(sample, context.engine)
+      capacity?.record(sample, context.engine)
+    case .lease(let observation): leases.consume(observation, context.engine, into: &records)
+    case .watch(let watcher, let observation):
+      watches.consume(observation, of: watcher, context, &clients, into: &records)
+    case .watchRefused(let load): clients.recordError(.noLeader, of: load, at: now)
+    case .revisionCommitted(let member, let origin):
+      watches.recordNewRevision(origin, at: member, context.engine)
+    case .revisionApplied(let member, let revision):
+      watches.recordApplied(revision, by: member, context.engine)
+    case .storeCompacted(let member): watches.recordCompaction(at: member, context.engine)
+    case .kubernetesBegan(let cluster, let objects):
+      let plan = context.engine.plan
+      kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))
+      if tracesSystem { kubernetes[cluster].recorder.traced = [] }
+    case .kubernetes(let cluster, let report):
+      kubernetes[cluster].consume(report, context.engine)
+      if tracesSystem { traceMeasurements(of: cluster) }
+    case .controlPlaneSampled(let cluster, let state): kubernetes[cluster].record(state, at: now)
+    case .deliveryBlocked(let blocked):
+      for case (let cluster?, let blocker) in blocked {
+        kubernetes[cluster].recordBlockedDelivery(by: blocker)
+      }
+      hubRollouts?.observer.recordWait(for: blocked[0].blocker)
+    }
+  }
+
+  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
+    clusters.consume(observation, engine, into: &records)
+    probe?.consume(observation, engine)
+    if traced != nil { recordForTrace(observation) }
+    if isClosing { markUnrecovered(observation, engine.plan) }
+    switch observation {
+    case .measuringBegan: clients.beginMeasuring(at: engine.now)
+    case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
+    case .disruptionBegan(let isTemporary):
+      if clients.phases.current == .normal { addMetricsOfNormalOperation(engine) }
+      clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
+      for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
+      hubRollouts?.observer.recordDisruption()
+    case .disruptionEnded: clients.phases.endDisruption(at: engine.now)
+    case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
+    case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
+    case .timeline(let event):
+      records.addToTimeline(event)
+      if event.fault >= 0 { hasStateChanged = true }
+    case .violation(let violation): records.addViolation(violation)
+    case .reached(let number): federation.markTested(invariant: number)
+    case .custom(let observation as FederationObservation):
+      federation.consume(observation, at: engine.now)
+      outages?.consume(observation)
+      guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
+      hub.recorder.now = engine.now
+      hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
+      hubRollouts = hub
+    default: break
+    }
+  }
+
+  @inline(never) private mutating func traceMeasurements(of cluster: Int) {
+    for event in kubernetes[cluster].recorder.traced ?? [] { trace(event) }
+    kubernetes[cluster].recorder.traced = []
+  }
+
+  /// Marks the duration in `observation`, which the end of the run has cut short, if it is a harm.
+  private mutating func markUnrecovered(_ observation: EngineObservation, _ plan: Plan) {
+    switch observation {
+    case .sample(let metric, let labels, let value)
+    where [.drift, .doubleRun, .discoveryLag].contains(metric):
+      records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
+    case .custom(let observation as FederationObservation):
+      if case .replicated(_, let to, let age, _) = observation, age >= OutageMeter.shortestOutage {
+        records.markUnrecovered(.syncLag, Labels([.init(.to, plan.regions[to].name)]), age: age)
+      } else if case .impact(FaultImpact.lostRun.rawValue, let age, _) = observation {
+        records.markUnrecovered(.aftermath, .none, age: age)
+      }
+    default: break
+    }
+  }
+
+  private mutating func recordEnd(
+    _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
+    _ engine: Engine
+  ) {
+    clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
+    probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
+    traced?.append(.requestEnded(EndedRequest(id, operation, succeeded: succeeded, engine)))
+    if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, engine) }
+    guard operation.isMeasured else { return }
+    if let call = operation.call {
+      reads.recordCall(in: engine.plan.loads[operation.load].region, deadFor: call.deadFor)
+      if call.deadFor != nil { federation.record(.wrongAnswer, at: engine.now) }
+    }
+    guard !succeeded else { return }
+    federation.record(operation.kind == .call ? .failedCall : .failedRequest, at: engine.now)
+  }
+
+  public func isSampleDue(at now: SimTime) -> Bool { hasStateChanged || now >= nextSample }
+
+  /// Samples what waiting clients are waiting for, and at each interval also the queues and the
+  /// causes of replication lag.
+  mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
+    hasStateChanged = false
+    guard context.engine.isMeasuring else { return }
+    clients.sampleDowntime(context, clusters)
+    guard context.now >= nextSample else { return }
+    nextSample = context.now + Self.sampleInterval
+    queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance)
+    federation.sampleLag(context)
+    if tracesSystem { trace(.sampled) }
+  }
+
+  /// Closes all measurements at `end`, and returns the result of the run.
+  public mutating func result(
+    of context: ClientContext, at end: SimTime, isComplete: Bool
+  ) -> SeedResult {
+    let plan = context.engine.plan
+    clients.finish(at: end, context)
+    clusters.finish(at: end, context.engine, into: &records)
+    leases.finish(at: end, context.engine, into: &records)
+    watches.finish(at: end, context.engine, into: &records)
+    for index in kubernetes.indices {
+      records.merge(kubernetes[index].finish(at: end, context.engine))
+    }
+    if var hub = hubRollouts {
+      hub.recorder.now = end
+      hub.observer.finish(&hub.recorder) { _ in "unconfirmed" }
+      records.merge(hub.recorder.records)
+    }
+    addTraffic(at: end, context.engine)
+    outages?.addMetrics(plan, clients, to: &records)
+    reads.addMetrics(plan, to: &records)
+    queues.addMetrics(plan, to: &records)
+    federation.addMetrics(context, to: &records)
+    clients.addMetrics(until: end, leaderTrouble: clusters.withLeaderTrouble, to: &records)
+    let callSeries =
+      (calls?.finish(at: end, plan, into: &records) ?? [])
+      + (capacity?.finish(at: end, plan, into: &records) ?? [])
+    let attributor = Attributor(context, clients, clusters, watchRoutes: watches.routes)
+    var result = SeedResult(
+      seed: context.engine.seed, digest: context.engine.digest.description, isComplete: isComplete,
+      events: context.engine.eventCount, endTime: end.nanoseconds, records: records.sortedMetrics(),
+      attributions: attributor.attributions(in: nil), timeline: records.timeline,
+      series: clients.series.records + callSeries + kubernetes.flatMap(\.series)
+        + federation.lagSeries(plan), violations: records.violations)
+    if plan.federation != nil { result.untested = federation.untestedInvariants }
+    if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
+    result.downtimes = records.downtimes
+    result.disturbances = clients.phases.disturbances
+    guard !result.disturbances.isEmpty else { return result }
+    result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)
+    result.phasedAttributions = RunPhase.allCases.flatMap { attributor.attributions(in: $0) }
+    return result
+  }
+
+  /// Adds the staleness, the lag and the traffic so far as those before the first disruption.
+  private mutating func addMetricsOfNormalOperation(_ engine: Engine) {
+    let (plan, traffic) = (engine.plan, engine.traffic)
+    reads.addStaleness(plan, as: .normal, to: &records)
+    federation.addLagSoFar(plan, as: .normal, to: &records)
+    records.add(.none, [.zoneBytes: traffic.zoneBytes], phase: .normal)
+    for link in traffic.earlierBytes.indices {
+      let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)
+      let bytes = traffic.measured.reduce(0) { $0 + $1[link].bytes }
+      guard bytes > 0 else { continue }
+      records.add(plan.labels(from: from, to: to), [.wanBytes: bytes], phase: .normal)
+    }
+  }
+
+  /// Adds the traffic between regions, and checks that it accounts for all that the links carried.
+  private mutating func addTraffic(at end: SimTime, _ engine: Engine) {
+    let (plan, traffic) = (engine.plan, engine.traffic)
+    if traffic.measured.allSatisfy({ $0.allSatisfy { $0.messages == 0 } }) {
+      records.add(.none, [.wanBytes: 0, .wanMessages: 0])
+    }
+    records.add(.none, [.zoneBytes: traffic.zoneBytes])
+    for (link, carried) in engine.network.traffic.enumerated() {
+      let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)
+      for (kind, counts) in zip(TrafficKind.names, traffic.measured) where counts[link].messages > 0
+      {
+        let labels = plan.labels(from: from, to: to, kind: kind)
+        records.add(labels, [.wanBytes: counts[link].bytes, .wanMessages: counts[link].messages])
+      }
+      let known = traffic.measured.reduce(traffic.earlierBytes[link]) { $0 + $1[link].bytes }
+      guard from != to, known != carried.bytes else { continue }
+      records.addViolation(
+        of: "network.accounted", at: end,
+        "\(plan.regions[from].name) sent \(carried.bytes) bytes to \(plan.regions[to].name), but "
+          + "the traffic metrics account for \(known)")
+    }
+  }
+}

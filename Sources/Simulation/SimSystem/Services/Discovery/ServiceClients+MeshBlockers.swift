@@ -1,0 +1,93 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+// Why discovery has led a call to an endpoint that does not answer, or to none.
+extension ServiceClients {
+  /// Returns why `hop` has not led to an endpoint that works. `inCluster` is what Kubernetes itself
+  /// is waiting for, which counts only in a cluster that the caller can reach.
+  func blocker(of hop: MeshHop, inCluster: Blocker?, _ context: ClientContext) -> Blocker? {
+    let site = hop.tried.last
+    let isLost = site.map { self.isLost($0, for: hop.source, context) } ?? false
+    if let inCluster, !isLost { return inCluster }
+    let places = servingPlaces(of: hop.service, context)
+    guard !places.isEmpty else { return waitsForHub(hop, context) ? .hubFailover : .noPods }
+    guard places.contains(where: { reaches($0, from: hop.source, context) }) else {
+      return inCluster == .packetLoss ? .packetLoss : .partition
+    }
+    guard let federation = context.engine.plan.federation,
+      context.looksUpEndpoints || !federation.system.forwardsLookups
+    else { return nil }
+    if site != nil, hop.timeLeft != nil, mesh.ejects { return .ejection }
+    if let site, site >= context.engine.groups.count { return .staticEndpoints }
+    let isUp = context.engine.members[hop.member].isUp
+    if let client = hop.dnsClient, isUp {
+      let now = context.federation?.currentEndpoints(
+        of: ServiceID(hop.service), at: hop.member, context.engine)
+      let clusters = now?.backends.map(\.cluster.number) ?? []
+      if site.map({ !clusters.contains($0) }) ?? !clusters.isEmpty {
+        return client.ignoresTimeToLive ? .ignoredTTL : .nameCache
+      }
+    }
+    if isLost, federation.staleEndpoints == .keep { return .keptEndpoints }
+    guard isUp else { return .frozenRoutes }
+    guard isLost else {
+      return site == nil && hasWithdrawnPods(hop, context) ? .withdrawnEndpoints : .endpointSync
+    }
+    return federation.peerHealth == nil ? .watchTimeout : .peerProbes
+  }
+
+  private func reaches(_ place: Int, from source: MeshHop.Source, _ context: ClientContext) -> Bool
+  {
+    let paths: RoundTripPath =
+      switch source {
+      case .client(let load): network.paths(of: load, to: place)
+      case .ingress(let site): network.paths(between: site, and: place)
+      case .node(let node): network.paths(between: context.endpoints.nodes[node].place, and: place)
+      }
+    return ![paths.out, paths.back].contains(where: context.engine.network.dropsEverything)
+  }
+
+  /// Returns whether the whole of `site` is down, or cut off from `source`.
+  private func isLost(_ site: Int, for source: MeshHop.Source, _ context: ClientContext) -> Bool {
+    guard !context.looksUpEndpoints else { return !reaches(site, from: source, context) }
+    let table = context.endpoints
+    return table.sites.allSatisfy {
+      table.group(of: $0)?.number != site || !reaches($0.place, from: source, context)
+        || $0.runningNodes.isEmpty && $0.cluster < table.states.count
+          && table.states[$0.cluster].isLost
+    }
+  }
+
+  /// Returns the places at which `service` really has an endpoint.
+  private func servingPlaces(of service: Int, _ context: ClientContext) -> [Int] {
+    guard !context.looksUpEndpoints else { return context.servingSites(of: ServiceID(service)) }
+    let table = context.endpoints
+    return table.podsByService[service].filter(table.isRunning).map(table.place(ofPod:))
+  }
+
+  /// Returns whether the cluster of the caller has withdrawn one in which the service has pods.
+  private func hasWithdrawnPods(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    let local = context.engine.cluster(of: hop.member)
+    return context.federation?.withdrawnClusters(in: local, context.engine).members.contains {
+      context.readyEndpoints(of: ServiceID(hop.service), at: $0.number) > 0
+    } ?? false
+  }
+
+  /// Returns whether the service of `hop` has pods in a lost cluster, which a hub could move.
+  private func waitsForHub(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    guard let service = context.engine.plan.federation?.services[hop.service],
+      service.replicas != nil, !service.hasVolumes,
+      let wanted = context.federation?.pods.wanted[ServiceID(hop.service)]
+    else { return false }
+    return wanted.indices.contains {
+      wanted[$0] > 0 && isLost($0.number, for: hop.source, context)
+        && context.federation?.failover.isStranded(ServiceID(hop.service), in: $0) != true
+    }
+  }
+}

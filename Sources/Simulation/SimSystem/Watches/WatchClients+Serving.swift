@@ -1,0 +1,282 @@
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// The watch streams of one member, and the loops that serve them.
+struct WatchServerState: Sendable {
+  /// The clients that have a stream at the member, in the order in which they connected.
+  var clients: [Int] = []
+  /// Whether the next round of each loop is scheduled.
+  var isSyncingWatchers: Bool = false
+  var isSyncingVictims: Bool = false
+  var isCheckingLeader: Bool = false
+  /// The number of checks in a row at which the member knew no leader.
+  var leaderlessChecks: Int = 0
+}
+
+// The members' side of watches.
+extension WatchClients {
+  /// Handles an event of one client's current connection that happens at its member.
+  mutating func handleAtMember(_ event: Event, _ context: inout ClientContext) {
+    let client = Int(event.index)
+    guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
+    switch (event.kind, clients[client].connection.stream) {
+    case (.retransmit, _): retransmit(to: client, from: member, &context)
+    case (.windowOpened, nil), (.progress, nil): break
+    case _ where context.engine.deferIfPaused(member, event): break
+    case (.progress, let stream?):
+      context.engine.withMember(member) { $0.reportWatchProgress(on: stream) }
+      sendPendingResponses(to: client, from: member, &context)
+      scheduleProgress(of: client, at: member, &context)
+    case (.windowOpened, _):
+      clients[client].connection.isWaitingForWindow = false
+      sendPendingResponses(to: client, from: member, &context)
+      scheduleSyncLoops(at: member, &context.engine)
+    default: openStream(of: client, at: member, &context)
+    }
+  }
+
+  private mutating func openStream(
+    of client: Int, at member: MemberIndex, _ context: inout ClientContext
+  ) {
+    guard context.engine.isServing(member), !context.engine.members[member].node.isLearner else {
+      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
+    }
+    let shape = context.loads[clients[client].load].plan.shape
+    if shape.requiresLeader, context.engine.members[member].knownLeader == .none {
+      context.emit(.watchRefused(clients[client].load))
+      clients[client].refusals += 1
+      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
+    }
+    clients[client].refusals = 0
+    var request = WatchRequest(clients[client].range, from: clients[client].nextRevision)
+    request.wantsPrevious = shape.wantsPrevious
+    request.wantsProgress = shape.progressEvery != nil
+    request.allowsFragments = true
+    clients[client].connection.stream = context.engine.withMember(member) {
+      let stream = $0.openWatchStream()
+      $0.watch(request, on: stream)
+      return stream
+    }
+    servers[member].clients.append(client)
+    scheduleProgress(of: client, at: member, isFirst: !clients[client].hasReceived, &context)
+    scheduleLeaderCheck(at: member, &context.engine)
+    sendPendingResponses(to: client, from: member, &context)
+    scheduleSyncLoops(at: member, &context.engine)
+  }
+
+  mutating func closeStream(of client: Int, _ engine: inout Engine) {
+    guard let member = clients[client].member, let stream = clients[client].connection.stream.take()
+    else { return }
+    engine.withMember(member) { $0.closeWatchStream(stream) }
+    servers[member].clients.removeAll { $0 == client }
+  }
+
+  /// Closes a connection from the member's side. If the link is cut, the client finds out after
+  /// `timeout`.
+  private mutating func closeFromServer(
+    _ client: Int, from member: MemberIndex, timeout: SimDuration, _ context: inout ClientContext
+  ) {
+    let path = clients[client].paths[context.engine.position(of: member)].back
+    let arrival = context.engine.send(bytes: Engine.frameBytes, on: path, as: .client)
+    scheduleConnectionLoss(of: client, at: arrival ?? context.now + timeout, &context)
+  }
+
+  /// Drops the streams of `member`, which has crashed. A surviving host resets their connections.
+  mutating func dropStreams(
+    at member: MemberIndex, hostSurvives: Bool, _ context: inout ClientContext
+  ) {
+    let connected = servers[member].clients
+    servers[member] = WatchServerState()
+    for client in connected {
+      (clients[client].connection.stream, clients[client].connection.stalled) = (nil, [])
+      if hostSurvives {
+        closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
+      } else {
+        scheduleConnectionLoss(of: client, at: context.now + clients[client].keepAlive, &context)
+      }
+    }
+  }
+
+  // MARK: Sending
+
+  mutating func sendPendingResponses(from member: MemberIndex, _ context: inout ClientContext) {
+    for client in servers[member].clients {
+      sendPendingResponses(to: client, from: member, &context)
+    }
+    scheduleSyncLoops(at: member, &context.engine)
+  }
+
+  /// Sends the responses in the stream of `client` until its flow-control window is full.
+  private mutating func sendPendingResponses(
+    to client: Int, from member: MemberIndex, _ context: inout ClientContext
+  ) {
+    while let stream = clients[client].connection.stream,
+      clients[client].connection.stalled.isEmpty,
+      context.engine.members[member].watches.pendingCount(in: stream) > 0
+    {
+      clients[client].connection.acknowledge(at: context.now)
+      if clients[client].connection.unacknowledgedBytes >= WatchClient.window {
+        guard !clients[client].connection.isWaitingForWindow else { return }
+        clients[client].connection.isWaitingForWindow = true
+        let opens = clients[client].connection.unacknowledged[0].until
+        return context.schedule(event(.windowOpened, of: client), for: member, at: opens)
+      }
+      let next = context.engine.withMember(member) { $0.takeWatchResponses(from: stream, limit: 1) }
+      for response in next {
+        send(response, to: client, from: member, &context)
+        if response.isCanceled { closeStream(of: client, &context.engine) }
+      }
+    }
+  }
+
+  /// Sends one response. If the link is cut, TCP keeps it and retransmits with exponential backoff.
+  private mutating func send(
+    _ response: WatchResponse, to client: Int, from member: MemberIndex,
+    _ context: inout ClientContext
+  ) {
+    guard clients[client].connection.stalled.isEmpty else {
+      return clients[client].connection.stalled.append(response)
+    }
+    let (load, now) = (clients[client].load, context.now)
+    let path = clients[client].paths[context.engine.position(of: member)]
+    let bytes =
+      response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
+    guard let arrival = context.engine.send(bytes: bytes, on: path.back, as: .client) else {
+      clients[client].connection.stalled.append(response)
+      scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
+      return scheduleRetransmission(to: client, from: member, &context)
+    }
+    let machine = context.engine.groups[context.engine.cluster(of: member)].plan.machine
+    let work =
+      machine.watchEvent * Int64(response.events.count) + machine.watchMegabyte * Int64(bytes)
+      / 1_000_000
+    let start = max(now, context.engine.members[member].changesDoneAt)
+    let sent = context.queueValueCopy(0, after: work, at: member, from: start)
+    let read = max(
+      clients[client].responseHop.delivery(of: arrival + (sent - now)), clients[client].busyUntil)
+    let done = read + context.loads[load].plan.shape.processing * Int64(response.events.count)
+    clients[client].busyUntil = done
+    let acknowledged = done + context.engine.network.medianDelay(of: path.out)
+    clients[client].connection.unacknowledged.append((bytes, acknowledged))
+    clients[client].connection.unacknowledgedBytes += bytes
+    let slot = responses.insert((client, clients[client].connection.number, response, now))
+    let event = Event(kind: .responseArrived, index: Int32(slot), generation: 0)
+    context.schedule(event, for: load, at: read)
+  }
+
+  private mutating func scheduleRetransmission(
+    to client: Int, from member: MemberIndex, _ context: inout ClientContext
+  ) {
+    let timeout = clients[client].connection.retransmissionTimeout
+    context.schedule(event(.retransmit, of: client), for: member, at: context.now + timeout)
+    clients[client].connection.retransmissionTimeout = min(timeout * 2, .seconds(120))
+  }
+
+  private mutating func retransmit(
+    to client: Int, from member: MemberIndex, _ context: inout ClientContext
+  ) {
+    let stalled = clients[client].connection.stalled
+    guard !stalled.isEmpty else { return }
+    if context.engine.network.isCut(clients[client].paths[context.engine.position(of: member)].back)
+    {
+      return scheduleRetransmission(to: client, from: member, &context)
+    }
+    (clients[client].connection.stalled, clients[client].connection.closesAt) = ([], nil)
+    clients[client].connection.retransmissionTimeout =
+      WatchClient.Connection().retransmissionTimeout
+    for response in stalled { send(response, to: client, from: member, &context) }
+    sendPendingResponses(to: client, from: member, &context)
+  }
+
+  /// Schedules the next progress notification, if the load asks for them. The interval has up to
+  /// 10% of jitter (etcd v3rpc/watch.go, GetProgressReportInterval). The first notification of a
+  /// client's first watch comes at a random phase.
+  private func scheduleProgress(
+    of client: Int, at member: MemberIndex, isFirst: Bool = false, _ context: inout ClientContext
+  ) {
+    let load = clients[client].load
+    guard let interval = context.loads[load].plan.shape.progressEvery else { return }
+    let jitter = Int64(mixed(context.loads[load].salt &+ UInt64(client)) % 1_000)
+    let period = interval + interval / 10_000 * jitter
+    let time = context.now + (isFirst ? clients[client].progressPhase(below: period) : period)
+    context.engine.schedule(event(.progress, of: client), at: time, .timer, actor: ActorID(member))
+  }
+
+  // MARK: The loops of a member
+
+  mutating func runMemberLoop(_ event: Event, _ context: inout ClientContext) {
+    let member = MemberIndex(Int(event.index))
+    guard context.engine.isUp(member, incarnation: event.generation),
+      !context.engine.deferIfPaused(member, event)
+    else { return }
+    switch event.kind {
+    case .syncWatchers:
+      servers[member].isSyncingWatchers = false
+      let before = context.engine.members[member].watches.unsyncedCount
+      let left = context.engine.withMember(member) { $0.catchUpWatches() }
+      sendPendingResponses(from: member, &context)
+      // After a round that made progress, etcd waits as long as the round took (assumed: 1 ms).
+      guard left > 0, left < before, !servers[member].isSyncingWatchers else { return }
+      servers[member].isSyncingWatchers = true
+      schedule(loop: .syncWatchers, at: member, context.now + .milliseconds(1), &context.engine)
+    case .syncVictims:
+      servers[member].isSyncingVictims = false
+      context.engine.withMember(member) { $0.retryWatchVictims() }
+      sendPendingResponses(from: member, &context)
+    default: checkLeader(at: member, &context)
+    }
+  }
+
+  private func schedule(
+    loop kind: Event.Kind, at member: MemberIndex, _ time: SimTime, _ engine: inout Engine
+  ) {
+    let event = Event(
+      kind: kind, index: Int32(member.number), generation: engine.members[member].incarnation)
+    engine.schedule(event, at: time, .timer, actor: ActorID(member))
+  }
+
+  /// Schedules the loops that catch up unsynced watchers and retry those whose stream was full.
+  private mutating func scheduleSyncLoops(at member: MemberIndex, _ engine: inout Engine) {
+    let (options, now) = (engine.members[member].watches.options, engine.now)
+    if engine.members[member].watches.unsyncedCount > 0, !servers[member].isSyncingWatchers {
+      servers[member].isSyncingWatchers = true
+      let time = engine.runtimes[member].nextRound(
+        after: now, ofLoopWithPeriod: options.catchUpEvery)
+      schedule(loop: .syncWatchers, at: member, time, &engine)
+    }
+    if engine.members[member].watches.hasVictims, !servers[member].isSyncingVictims {
+      servers[member].isSyncingVictims = true
+      schedule(
+        loop: .syncVictims, at: member, now + SimDuration(nanoseconds: options.retryEvery), &engine)
+    }
+  }
+
+  private mutating func scheduleLeaderCheck(at member: MemberIndex, _ engine: inout Engine) {
+    guard !servers[member].isCheckingLeader else { return }
+    servers[member].isCheckingLeader = true
+    let timeout = engine.groups[engine.cluster(of: member)].plan.electionTimeout
+    schedule(loop: .leaderCheck, at: member, engine.now + timeout, &engine)
+  }
+
+  /// Ends the watches that require a leader when `member` has known none for three election
+  /// timeouts (etcd v3rpc/interceptor.go, monitorLeader).
+  private mutating func checkLeader(at member: MemberIndex, _ context: inout ClientContext) {
+    servers[member].isCheckingLeader = false
+    let hasLeader = context.engine.members[member].knownLeader != .none
+    servers[member].leaderlessChecks = hasLeader ? 0 : servers[member].leaderlessChecks + 1
+    for client in servers[member].clients
+    where servers[member].leaderlessChecks >= 3 && clients[client].connection.closesAt == nil
+      && context.loads[clients[client].load].plan.shape.requiresLeader
+    {
+      context.emit(.watchRefused(clients[client].load))
+      closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
+    }
+    if !servers[member].clients.isEmpty { scheduleLeaderCheck(at: member, &context.engine) }
+  }
+}
