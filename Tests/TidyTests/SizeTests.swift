@@ -2,7 +2,7 @@ import FedsimTestSupport
 import Foundation
 import XCTest
 
-/// Lines of at most 100 columns, files of at most 400 lines, functions of at most 70.
+/// The limits on the size of lines, files, functions and types.
 final class SizeTests: XCTestCase {
   private func files() throws -> [SwiftFile] {
     let files = try SwiftFile.all()
@@ -38,5 +38,50 @@ final class SizeTests: XCTestCase {
     }
     XCTAssertGreaterThan(found.count, 500, "the functions were not found")
     XCTAssertEqual(found.filter { $0.value > 70 }, [:], "These functions are too long.")
+  }
+
+  /// The limit on files would otherwise let a type grow unseen, in one extension after another.
+  func testTypesHaveAtMost2000LinesOverAllTheirExtensions() throws {
+    let tables: Set<String> = ["ScenarioSchema", "Metric"]
+    let parts = try files().filter { $0.root == "Sources" }.flatMap(TypeFinder.parts)
+    let ownTypes = Set(parts.filter { !$0.isExtension }.map(\.name))
+    XCTAssertGreaterThan(ownTypes.count, 500, "the types were not found")
+    var sizes: [String: Int] = [:]
+    for part in parts where ownTypes.contains(part.name) && !tables.contains(part.name) {
+      sizes[part.name, default: 0] += part.lineCount
+    }
+    XCTAssertLessThanOrEqual(
+      try XCTUnwrap(sizes.removeValue(forKey: "PlanBuilder")), 5_800,
+      "Write a new reader or check as a type of its own, which receives the source positions.")
+    XCTAssertEqual(sizes.filter { $0.value > 2_000 }, [:], "These types are too long.")
+  }
+
+  func testATypeIsMeasuredWithItsExtensionsAndNestedTypes() {
+    let file = SwiftFile(
+      path: "Sources/X/Y/Z.swift",
+      text: """
+        /// This struct Comment is not code.
+        @frozen public struct Log<Entry>: Sendable
+        where Entry: Sendable {
+          enum Kind {
+            case normal
+          }
+          let text = "} extension Text {"
+        }
+        func length() -> Int {
+          0
+        }
+        extension Log: Equatable {}  // Synthesized.
+        extension Log.Kind {
+          var code: Int { 0 }
+        }
+        """)
+    XCTAssertEqual(
+      TypeFinder.parts(in: file),
+      [
+        TypeFinder.Part(name: "Log", isExtension: false, lineCount: 7),
+        TypeFinder.Part(name: "Log", isExtension: true, lineCount: 1),
+        TypeFinder.Part(name: "Log", isExtension: true, lineCount: 3),
+      ])
   }
 }
