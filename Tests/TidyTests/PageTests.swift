@@ -49,9 +49,10 @@ final class PageTests: XCTestCase {
     XCTAssertLessThanOrEqual(try pages.map(words).reduce(0, +), 37_000)
   }
 
-  /// The README opens with a picture instead. Other tests check that the output is current.
+  /// The README opens with a picture instead, and the architecture with its layers. Other tests
+  /// check that the output is current.
   func testEveryPageOpensWithAnExampleAndItsOutput() throws {
-    for page in Repository.pages where page != "README.md" {
+    for page in Repository.pages where !["README.md", "Sources/README.md"].contains(page) {
       let parts = try Repository.text(of: page).components(separatedBy: "\n```text\n")
       XCTAssertGreaterThan(parts.count, 1, "\(page) shows no output")
       XCTAssertTrue(parts[0].contains(/```(sh|swift)\n/), "\(page) shows no example before it")
