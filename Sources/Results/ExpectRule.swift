@@ -4,6 +4,19 @@ public struct ExpectRule: Equatable, Sendable {
     case metric(Metric, Statistic)
     /// A safety property by name; it must not be violated.
     case invariant(String)
+    /// What a step's `get` returns. The rule's value is the number of seeds with another result.
+    case answer(Answer)
+  }
+  public struct Answer: Hashable, Sendable {
+    /// The index of the step, and its request in words.
+    public var step: Int
+    public var request: String
+    /// The expected value, or `ObjectHistory.absent`.
+    public var value: String
+
+    public init(step: Int, request: String, value: String) {
+      (self.step, self.request, self.value) = (step, request, value)
+    }
   }
   public enum Comparison: String, CaseIterable, Sendable { case below, above, atMost, atLeast }
   public enum Level: String, CaseIterable, Sendable { case error, warn }

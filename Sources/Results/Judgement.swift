@@ -27,6 +27,8 @@ public struct Judgement: Sendable, Equatable {
     public var worstSeed: UInt64?
     /// The reason why it is not decided; empty otherwise.
     public var reason: String = ""
+    /// What a step's `get` returned in the seed that decides; nil if it had no answer.
+    public var answer: String?
 
     /// Whether the rule was either met or failed.
     var isDecided: Bool { verdict == .met || verdict == .failed }

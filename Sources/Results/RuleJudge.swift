@@ -16,9 +16,28 @@ struct RuleJudge {
   func judge(_ rule: ExpectRule, index: Int) -> Judgement.Item {
     switch rule.subject {
     case .invariant(let name): judge(rule, index: index, invariant: name)
+    case .answer(let expected): judge(rule, index: index, answer: expected)
     case .metric(let metric, let statistic):
       judge(rule, index: index, metric: metric, statistic: statistic)
     }
+  }
+
+  private func judge(_ rule: ExpectRule, index: Int, answer expected: ExpectRule.Answer)
+    -> Judgement.Item
+  {
+    var item = Judgement.Item(index: index, rule: rule)
+    let votes = outcome.runs.map { run in
+      let request = run.request(ofStep: expected.step)
+      guard run.isComplete || request?.ended != nil else {
+        return Vote(seed: run.seed, reason: "the run was interrupted")
+      }
+      return Vote(seed: run.seed, value: request?.answer == expected.value ? 0 : 1)
+    }
+    decide(votes, into: &item)
+    (item.actual, item.samples) = (Int64(item.failedSeeds.count), Int64(votes.count))
+    let deciding = outcome.runs.first { $0.seed == item.worstSeed } ?? outcome.runs.first
+    item.answer = deciding?.request(ofStep: expected.step)?.answer
+    return item
   }
 
   private func judge(_ rule: ExpectRule, index: Int, invariant: String) -> Judgement.Item {

@@ -34,6 +34,8 @@ public struct SeedResult: Sendable {
   public var disturbances: [ExpectRule.Window] = []
   /// When clients were down; empty in results before 0.6.
   package var downtimes: [Downtime] = []
+  /// The objects that steps name, in the order of their first steps.
+  public var objects: [ObjectHistory] = []
 
   public init(
     seed: UInt64, digest: String, isComplete: Bool, events: UInt64, endTime: Int64,

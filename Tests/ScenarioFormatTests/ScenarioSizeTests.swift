@@ -18,6 +18,13 @@ final class ScenarioSizeTests: XCTestCase {
     list(times, "{ \"from\": \"everywhere\", \(keys) }")
   }
 
+  private func puts(ofObjects count: Int) -> String {
+    let steps = (0..<count).map {
+      #"{ "at": "5s", "do": "put", "object": "x\#($0)", "from": "east" }"#
+    }
+    return "[\(steps.joined(separator: ","))]"
+  }
+
   /// The parts of a scenario whose 64 Kubernetes clusters each have users in 32 regions.
   private var manyUsers: [String: String] {
     let names = RegionCatalogue.builtIn.regions.prefix(32).map { "\"\($0)\"" }
@@ -52,6 +59,7 @@ final class ScenarioSizeTests: XCTestCase {
             + "\"podsPerNode\": 31 }"
         )
       ]
+    case .namedObjects: ["steps": puts(ofObjects: limit.maximum + 1)]
     case .cachedObjects: ["kubernetes": "{ \"controlPlane\": { \"east\": 51 }, \"nodes\": 5000 }"]
     case .apiServerPaths:
       ["kubernetes": list(40, "{ \"controlPlane\": { \"east\": 51 }, \"nodes\": 0 }")]

@@ -4,7 +4,7 @@ import FedsimSimKernel
 // Where a federation places objects on some of its clusters, the others lack nothing.
 extension StalenessLedger {
   /// Returns the replicas that are to show `key` beside its source, where that is not everybody.
-  func audience(of key: KeyID) -> [ReplicaID] {
+  public func audience(of key: KeyID) -> [ReplicaID] {
     guard let audiences, Int(key.index) < audiences.count else { return [] }
     return audiences[Int(key.index)]
   }

@@ -49,7 +49,7 @@ public struct SharedObjects: Sendable {
     var conflicts: Set<Stamp> = []
   }
 
-  private let rule: ConflictRule
+  let rule: ConflictRule
   private var clocks: [HybridClock]
   /// The time by which each cluster's clock is ahead of true time.
   private let offsets: [SimDuration]
@@ -118,7 +118,7 @@ public struct SharedObjects: Sendable {
     _ identity: UInt64, of object: inout Object, at cluster: ClusterID
   ) -> LocalChange {
     if deletions.remove(identity) != nil { return .delete }
-    let path = Symbol(rule == .fieldMerge ? Int((identity >> 8) % Self.fields) : 0)
+    let path = field(setBy: identity)
     let value = Int64(truncatingIfNeeded: identity)
     guard object.states[Int(cluster.index)].visible(under: rule) == nil else {
       return .update([FieldEdit(path, value)])
@@ -126,6 +126,24 @@ public struct SharedObjects: Sendable {
     object.births += 1
     return .create(
       ObjectUID(origin: cluster, counter: object.births), Fields([.init(path: path, value: value)]))
+  }
+
+  /// Returns the field that the update `identity` sets.
+  func field(setBy identity: UInt64) -> Symbol {
+    Symbol(rule == .fieldMerge ? Int((identity >> 8) % Self.fields) : 0)
+  }
+
+  /// Returns what `cluster` knows of the object `number`; without one, what all know together.
+  func state(of number: Int, in cluster: ClusterID?) -> KeyState {
+    guard number < objects.count, let states = objects[number]?.states else { return unborn }
+    if let cluster { return states[Int(cluster.index)] }
+    return states.reduce(into: KeyState()) { $0.merge($1) }
+  }
+
+  /// Returns the states of the object `number` that `cluster` has not accepted yet.
+  func deferredStates(of number: Int, in cluster: ClusterID) -> [KeyState] {
+    guard number < objects.count, let refused = objects[number]?.refused else { return [] }
+    return refused.filter { $0.reader == cluster }.map(\.state)
   }
 
   /// Delivers the update `identity` of `writer` to `reader`.
@@ -152,6 +170,19 @@ public struct SharedObjects: Sendable {
       // Everybody has heard of them.
       for i in object.states.indices { object.states[i].forgetDeletions() }
     }
+    objects[number] = object
+  }
+
+  /// Whether some cluster has not accepted an update of the object `number` yet.
+  public func hasDeferredUpdates(of number: Int) -> Bool {
+    number < objects.count && objects[number]?.refused.isEmpty == false
+  }
+
+  /// Lets every cluster accept the deferred updates of the object `number` that its clock now
+  /// allows. Otherwise they wait until the next update of the object reaches it.
+  public mutating func acceptDeferredUpdates(of number: Int, now: SimTime) {
+    guard number < objects.count, var object = objects[number] else { return }
+    for reader in object.refused.map(\.reader) { retry(&object, at: reader, now) }
     objects[number] = object
   }
 

@@ -2,7 +2,7 @@
 /// accepts.
 public enum ChartKind: String, CaseIterable, Sendable {
   case answer, table, summary, percentiles, cdf, histogram, timeline, heatmap, leaders, staleness
-  case traffic, failover, why, setup
+  case traffic, failover, objects, why, setup
 
   /// The description that `fedsim list charts` prints.
   public var meaning: String {
@@ -19,6 +19,7 @@ public enum ChartKind: String, CaseIterable, Sendable {
     case .staleness: "The staleness of reads over time, for each pair of regions."
     case .traffic: "Cross-region traffic per day, by purpose."
     case .failover: "The time until each stage of a failover."
+    case .objects: "What each cluster holds of the objects that steps name, and their requests."
     case .why: "The measured parts of each poor figure, and latency by component."
     case .setup: "What was simulated: seeds, digests, faults, steps, data sources and warnings."
     }

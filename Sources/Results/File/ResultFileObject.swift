@@ -103,6 +103,8 @@ extension SeedResult: ResultFileObject {
     let disturbances = JSONCodec<[ExpectRule.Window]>.list(.window)
       .withDecoder { try $0.requiredElements().compactMap(JSONCodec.nullable(.window).decode) }
       .described("The start and end of each period from a fault until recovery.")
+    let objects = JSONCodec<[ObjectHistory]>.list(.savedObject)
+      .described("What each place held of the objects that steps name, and those steps' requests.")
     return [
       .stored("seed", \.seed, .seed),
       .stored("digest", \.digest, .digest),
@@ -117,7 +119,13 @@ extension SeedResult: ResultFileObject {
         JSONCodec<[Downtime]>.list(.savedObject).described(
           "The periods in which clients are down."),
         .optional),
+      .omittedIfNil("objects", \.objectsIfAny, objects),
     ]
+  }
+
+  private var objectsIfAny: [ObjectHistory]? {
+    get { objects.isEmpty ? nil : objects }
+    set { objects = newValue ?? [] }
   }
 }
 
@@ -260,9 +268,10 @@ extension Judgement.Item: ResultFileObject {
     return common + subjectFields + [.omittedIfNil("against", \.rule.against, .savedObject)]
   }
 
-  /// The keys of the rule's subject: either "metric" and "stat", or "invariant".
+  /// The keys of the rule's subject: "metric" and "stat", or "invariant", or "get".
   private static var subjectFields: [JSONField<Self>] {
     let metricFields = ExpectRule.Operand.metricFields
+    let answer = JSONCodec<ExpectRule.Answer>.savedObject
     return [
       .inlined(metricFields, .optional) { item in
         guard case .metric(let metric, let statistic) = item.rule.subject else { return nil }
@@ -273,8 +282,13 @@ extension Judgement.Item: ResultFileObject {
       } decode: { name, item in
         item.rule.subject = .invariant(try JSONCodec.string.decode(name))
       },
+      .custom("get", schema: answer.schema, .optional) { item in
+        if case .answer(let expected) = item.rule.subject { answer.encode(expected) } else { nil }
+      } decode: { object, item in
+        item.rule.subject = .answer(try answer.decode(object))
+      },
       .decodingStep { object, item in
-        guard object["invariant"] == nil else { return }
+        guard object["invariant"] == nil, object["get"] == nil else { return }
         var operand = ExpectRule.Operand.initial
         try metricFields.decode(object, into: &operand)
         item.rule.subject = .metric(operand.metric, operand.statistic)

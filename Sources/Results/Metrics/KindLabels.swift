@@ -92,7 +92,7 @@ public enum LagCause: String, CaseIterable, Sendable {
   case listInterval
   /// A staged rollout holds the change back.
   case rollout
-  /// The mirror has stopped or has skipped the change.
+  /// The mirror has stopped.
   case mirrorStopped
   /// Nothing holds the change up; it is travelling or being committed.
   case transit
@@ -112,6 +112,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case retransmission
   /// The request that opens a watch was lost, and is repeated at growing intervals.
   case connectRetry
+  /// A mirror has restarted from a full list, which does not say what was deleted or overwritten.
+  case skipped
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart }

@@ -45,6 +45,13 @@ public struct FederationPlan: Equatable, Sendable {
   /// Whether the agent in a Kubernetes cluster writes through an API server, and not to etcd.
   public var writesThroughAPIServer: Bool = true
 
+  /// The hub; nil if the strategy has none.
+  package var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
+
+  /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
+  /// others fetch. Nil if each cluster has its own objects.
+  public var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
+
   /// The rules of systems that people run.
   public static let healthPresets = HealthPreset.allCases.filter {
     $0 != .clusternetChecked && $0 != .none

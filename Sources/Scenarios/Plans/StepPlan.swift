@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimResults
 import FedsimSimKernel
 
 /// One thing that an operator does to a group: when, and what. An operator stands beside the member
@@ -48,6 +49,8 @@ public struct StepPlan: Equatable, Sendable {
     case changePlacement(FederationPlan.Placement)
     /// A user changes a Deployment of a Kubernetes cluster, and waits for the rollout.
     case deployment(group: Int, name: String, DeploymentChange)
+    /// A client writes or reads a named object.
+    case request(ObjectRequest)
   }
 
   /// The member options that an upgrade changes; nil for what stays.
@@ -116,6 +119,7 @@ public struct StepPlan: Equatable, Sendable {
     case .uncordonCluster: "uncordonCluster"
     case .changePlacement: "changePlacement"
     case .deployment(_, _, let change): "\(change.action.rawValue)Deployment"
+    case .request(let request): request.action.rawValue
     }
   }
 
@@ -129,6 +133,7 @@ public struct StepPlan: Equatable, Sendable {
       .forceNewCluster(let group, _, _),
       .drainCluster(let group), .uncordonCluster(let group), .deployment(let group, _, _):
       group
+    case .request(let request): request.group
     case .changePlacement: nil
     case .removeMember(let target), .loseForever(let target): target.group
     }
@@ -143,6 +148,14 @@ public struct StepPlan: Equatable, Sendable {
   public var isRollout: Bool {
     if case .deployment = kind { true } else { false }
   }
+
+  /// The request of a `put`, `get` or `delete`; nil for other steps.
+  public var request: ObjectRequest? {
+    if case .request(let request) = kind { request } else { nil }
+  }
+
+  /// Whether it is maintenance or a mishap, as opposed to the ordinary work of users.
+  public var isDisruption: Bool { !isRollout && request == nil }
 
   /// The step's changes of Deployments, one for each cluster.
   public var rollouts: [Rollout] {

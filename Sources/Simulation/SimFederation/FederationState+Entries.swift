@@ -88,6 +88,7 @@ extension FederationState {
         shared?.update(object, at: owner, identity: identity, now: engine.now)
       } else {
         shared?.arrive(object, identity: identity, from: owner, at: change.cluster, now: engine.now)
+        if tracedObject != nil { traceFate(of: identity, of: object, after: change, engine) }
       }
     }
     guard owner == change.cluster else { return handleCopyChange(change, from: owner, &engine) }

@@ -114,13 +114,6 @@ extension FederationState {
 }
 
 extension FederationPlan {
-  /// The hub; nil if the strategy has none.
-  package var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
-
-  /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
-  /// others fetch. Nil if each cluster has its own objects.
-  public var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
-
   /// Whether the clusters tell each other of the endpoints of some service.
   package var exportsServices: Bool { services.contains(where: \.isExported) }
 

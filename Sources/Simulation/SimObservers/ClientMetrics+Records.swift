@@ -7,9 +7,9 @@ import FedsimSimKernel
 import FedsimStatistics
 
 extension ClientMetrics {
-  /// The regions that have clients other than the users of Kubernetes clusters, ascending.
+  /// The regions that have measured clients of etcd, ascending.
   private var clientRegions: [Int] {
-    Set(plan.loads.filter { !plan.isEndUsers($0) }.map(\.region)).ordered()
+    Set(plan.loads.filter(plan.isMeasuredAtEtcd).map(\.region)).ordered()
   }
 
   /// Adds the metrics of the whole run and of each window. Those of the queues must be in `records`
@@ -70,7 +70,7 @@ extension ClientMetrics {
   ) {
     guard plan.needsMetricsByLoad else { return }
     for (tally, load) in zip(loads, plan.loads)
-    where tally.region == region && !plan.isEndUsers(load) {
+    where tally.region == region && plan.isMeasuredAtEtcd(load) {
       let sum = tally.counts[index]
       let counted = sum.offered - (isOverloaded ? 0 : sum.pending)
       records.add(
@@ -157,4 +157,10 @@ extension ClientMetrics.Counts {
       errors.merge(part.errors, uniquingKeysWith: +)
     }
   }
+}
+
+extension Plan {
+  /// Returns whether `load` counts in the metrics of etcd's clients. End users and the requests of
+  /// steps have results of their own.
+  func isMeasuredAtEtcd(_ load: LoadPlan) -> Bool { !isEndUsers(load) && !load.isClientOfSteps }
 }

@@ -84,7 +84,7 @@ struct ClientMetrics: Sendable {
     phases = PhaseTracker(loads: plan.loads.count)
     series = StepSeries(
       until: engine.end, regions: plan.regions.map(\.name),
-      clientRegions: Set(plan.loads.filter { !plan.isEndUsers($0) }.map(\.region)).count)
+      clientRegions: Set(plan.loads.filter(plan.isMeasuredAtEtcd).map(\.region)).count)
     loads = IndexedTable(
       zip(clusters, plan.loads).map { cluster, load in
         LoadMeasurements(

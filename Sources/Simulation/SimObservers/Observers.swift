@@ -31,6 +31,9 @@ public struct Observers: Sendable {
   /// The rollouts as the hub sees them; nil without a step at a hub.
   private var hubRollouts: (observer: RolloutObserver, recorder: KubernetesRecorder)?
   private var queues: QueueMonitor
+  private var objects: NamedObjectObserver?
+  /// The index from which the loads are the clients of steps.
+  private let firstClientOfSteps: Int
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
@@ -52,6 +55,8 @@ public struct Observers: Sendable {
         RolloutObserver(stepNames: plan.steps.map(\.text)), KubernetesRecorder(plan, group: hub)
       )
     }
+    objects = NamedObjectObserver(context.engine)
+    firstClientOfSteps = plan.loads.count { !$0.isClientOfSteps }
     queues = QueueMonitor(
       clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters),
       loads: context.loads.map(\.plan))
@@ -62,6 +67,7 @@ public struct Observers: Sendable {
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request):
+      guard request.load.number < firstClientOfSteps else { return }
       clients.recordOffer(request, at: now)
       outages?.recordOffer(of: request.load, at: now)
     case .operationEnded(let id, let index, .abandoned, _):
@@ -91,6 +97,7 @@ public struct Observers: Sendable {
     case .capacityChanged(let sample):
       capacity = capacity.take() ?? CapacityMetrics(sample, context.engine)
       capacity?.record(sample, context.engine)
+    case .namedObjects(let observation): objects?.consume(observation, context)
     case .lease(let observation): leases.consume(observation, context.engine, into: &records)
     case .watch(let watcher, let observation):
       watches.consume(observation, of: watcher, context, &clients, into: &records)
@@ -173,10 +180,15 @@ public struct Observers: Sendable {
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
     _ engine: Engine
   ) {
-    clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
-    probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
     traced?.append(.requestEnded(EndedRequest(id, operation, succeeded: succeeded, engine)))
     if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, engine) }
+    guard operation.load.number < firstClientOfSteps else {
+      let failure = succeeded ? nil : operation.failure ?? .unanswered
+      objects?.recordEnd(of: id, failure: failure, at: engine.now)
+      return
+    }
+    clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
+    probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
     guard operation.isMeasured else { return }
     if let call = operation.call {
       reads.recordCall(in: engine.plan.loads[operation.load].region, deadFor: call.deadFor)
@@ -237,6 +249,7 @@ public struct Observers: Sendable {
     if plan.federation != nil { result.untested = federation.untestedInvariants }
     if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
     result.downtimes = records.downtimes
+    result.objects = objects?.histories(until: end, context) ?? []
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
     result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)

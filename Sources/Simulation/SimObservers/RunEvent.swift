@@ -1,4 +1,5 @@
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
@@ -27,6 +28,7 @@ public struct EndedRequest: Sendable {
   /// The ID under which members know it, which no other operation of the run has.
   package let id: MemberRequestID
   package let kind: LoadPlan.Operation
+  package let key: KeyID
   /// The index of its load in the plan.
   package let load: Int
   /// The cluster that got its last attempt.
@@ -40,7 +42,7 @@ public struct EndedRequest: Sendable {
 
   init(_ id: OperationID, _ operation: Operation, succeeded: Bool, _ engine: Engine) {
     (self.id, kind, load) = (id.request, operation.kind, operation.load.number)
-    cluster = engine.cluster(of: operation.member)
+    (key, cluster) = (operation.key, engine.cluster(of: operation.member))
     (due, ended, isMeasured) = (operation.intended, engine.now, operation.isMeasured)
     error = succeeded ? nil : (operation.failure ?? .unanswered).text
   }

@@ -10,6 +10,7 @@ public struct SimulatedSystem {
   /// All kinds of client that need more than the plain reads and writes of a load.
   private static let clientKinds: [any ClientKind.Type] = [
     LeaseClients.self, WatchClients.self, KubernetesClients.self, ServiceClients.self,
+    ObjectRequests.self,
   ]
 
   public var context: ClientContext
@@ -34,7 +35,7 @@ public struct SimulatedSystem {
     context = try ClientContext(plan: plan, seed: seed)
     hasFederatedKubernetes = plan.federation != nil && !plan.kubernetes.isEmpty
     reportsCommits = plan.waitsForCommits
-    for kind in Self.clientKinds where plan.loads.contains(where: kind.isUsed) {
+    for kind in Self.clientKinds where context.engine.plan.loads.contains(where: kind.isUsed) {
       kinds.append(kind.init(&context))
     }
     kindIDs = kinds.map { $0.id }

@@ -39,10 +39,11 @@ struct DisruptionLog {
     case .faultStarted:
       add(outcome.faults[event.fault], event.fault, plan.faults[event.fault].kind.group, at: time)
     case .stepStarted:
-      guard let index = plan.steps.firstIndex(where: { $0.text == event.text && !$0.isRollout })
+      let steps = plan.steps.filter { $0.request == nil }
+      guard let index = steps.firstIndex(where: { $0.text == event.text && $0.isDisruption })
       else { return }
-      add(outcome.steps[index], -1, plan.steps[index].group, at: time)
-      switch plan.steps[index].kind {
+      add(outcome.steps[index], -1, steps[index].group, at: time)
+      switch steps[index].kind {
       case .addMember, .promoteMember, .removeMember, .replaceMember:
         // etcd can refuse these, so their result is stated only when they end.
         let last = all.count - 1

@@ -15,6 +15,7 @@ extension Tracer {
       + "\"federation\": { \"strategy\": \"peerWatch\" }.")
 
   func traceObject(_ query: TraceQuery) throws(TraceError) -> TraceReport {
+    if let object = namedObject(of: query) { return try trace(object, query) }
     if plan.gitOps != nil,
       plan.federation == nil || plan.steps.contains(where: { $0.route == .git })
     {
@@ -29,22 +30,27 @@ extension Tracer {
         "change that is synchronized to another cluster"
           + query.advice("A load that writes would make some."))
     }
+    var report = try follow((sample, dueAt)).report(story, query)
+    if survey.isTypical { report.notes.append("This version has a typical lag.") }
+    if let slowest = survey.slowest, slowest.sample.lag > sample.lag * 3, slowest.dueAt != dueAt {
+      report.notes.append(
+        "The longest lag is \(slowest.sample.lag.plainText), which "
+          + "'--object \(first.name(of: slowest.sample.key)) \(slowest.dueAt.option)' shows.")
+    }
+    return report
+  }
+
+  /// Simulates the run again, and follows the version of `copy` to all of its clusters.
+  func follow(_ copy: ObjectSurvey.Copy) throws(TraceError) -> CopyTracer {
     let run = try makeRun(tracesSystem: true)
-    let tracer = CopyTracer(
-      run, sample.key, from: ClusterID(Int(sample.source.index)), dueAt: dueAt)
+    let source = ClusterID(Int(copy.sample.source.index))
+    let tracer = CopyTracer(run, copy.sample.key, from: source, dueAt: copy.dueAt)
     try simulate(run, until: run.engine.end, pass: 1) {
       tracer.consume($0)
       return !tracer.hasConverged
     }
     if !tracer.hasConverged { _ = run.finish(consume: tracer.consume) }
-    var report = tracer.report(story, query)
-    if survey.isTypical { report.notes.append("This version has a typical lag.") }
-    if let slowest = survey.slowest, slowest.sample.lag > sample.lag * 3, slowest.dueAt != dueAt {
-      report.notes.append(
-        "The longest lag is \(slowest.sample.lag.plainText), which "
-          + "'--object \(run.name(of: slowest.sample.key)) \(slowest.dueAt.option)' shows.")
-    }
-    return report
+    return tracer
   }
 
   private func traceCommit(_ query: TraceQuery) throws(TraceError) -> TraceReport {
@@ -113,7 +119,7 @@ extension Tracer {
       }
     }
     let keys: [KeyID?] = [
-      try name.map(first.existingObject), stalest?.key,
+      try name.map(first.existingObject), stalest?.key, first.engine.keys.namedKeys.first,
       services.lazy.compactMap { first.object(named: $0.name) }.first,
       first.firstMovedObject, first.engine.keys.loadKeys.first { _ in true },
     ]
@@ -137,7 +143,7 @@ extension Tracer {
   }
 
   /// Simulates the first run to its end. With a `region`, the story has only its figures.
-  private func finish(_ run: TracedRun, region: Int? = nil, _ consume: (RunEvent) -> Void)
+  func finish(_ run: TracedRun, region: Int? = nil, _ consume: (RunEvent) -> Void)
     throws(TraceError) -> SystemStory
   {
     var disruptions = DisruptionLog(plan)
@@ -151,7 +157,7 @@ extension Tracer {
 
 extension TraceQuery {
   /// Returns the end of an error about a missing instance: the options to leave out, or `remedy`.
-  fileprivate func advice(_ remedy: String) -> String {
+  func advice(_ remedy: String) -> String {
     let options = [
       ("--at", time != nil), ("--from", region != nil), ("--group", group != nil),
       ("--object", object != nil),

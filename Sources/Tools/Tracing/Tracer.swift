@@ -1,5 +1,6 @@
 import FedsimExperiments
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimReporting
 import FedsimSimEngine
@@ -44,7 +45,7 @@ package struct Tracer {
   private let progress: (Double) -> Bool
 
   package init(plan: Plan, seed: UInt64, progress: @escaping (Double) -> Bool = { _ in true }) {
-    (self.plan, self.seed, self.progress) = (plan, seed, progress)
+    (self.plan, self.seed, self.progress) = (plan.withClientsOfSteps, seed, progress)
   }
 
   package func trace(_ query: TraceQuery) throws(TraceError) -> TraceReport {
@@ -56,8 +57,9 @@ package struct Tracer {
     }
   }
 
-  private func traceRaft(_ query: TraceQuery) throws(TraceError) -> TraceReport {
-    let (requests, elections) = (RequestSurvey(plan, query), ElectionSurvey(plan, query))
+  /// Traces a request or an election. With a `key`, only the requests for it are considered.
+  func traceRaft(_ query: TraceQuery, key: KeyID? = nil) throws(TraceError) -> TraceReport {
+    let (requests, elections) = (RequestSurvey(plan, query, key: key), ElectionSurvey(plan, query))
     var disruptions = DisruptionLog(plan)
     let first = try makeRun()
     try simulate(first, until: first.engine.end, pass: 0) { event in

@@ -232,6 +232,7 @@ final class ManualTableTests: XCTestCase {
   // MARK: Gallery
 
   private static let folders: KeyValuePairs<String, String> = [
+    "objects": "Objects of your own",
     "designs": "Designs under the same faults", "kubernetes": "Kubernetes and its users",
     "same-outage": "Federation systems under the same outages",
     "meshes": "Service meshes that lose a cluster", "measured": "Measured cases",

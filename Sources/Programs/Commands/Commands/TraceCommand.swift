@@ -17,7 +17,8 @@ package struct TraceCommand: Subcommand {
       + "discovery of a service, or an outage. (default: object with a federation or GitOps, "
       + "and otherwise write)")
   static let object = ValueOption<String>(
-    "--object <name>", "The object, Deployment or service to follow, such as us-east-1/17 or shop.")
+    "--object <name>",
+    "The object, Deployment or service to follow, such as flags, us-east-1/17 or shop.")
   static let at = PlanningOptions.durationOption(
     "--at <time>",
     "Draw the next instance from this time of the run on, or the election or outage in progress.",

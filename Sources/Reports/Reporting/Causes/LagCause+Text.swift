@@ -51,6 +51,8 @@ extension LagCause {
     case .relist: RootCause("agents fetching full lists", .keyCount)
     case .listInterval: RootCause("the interval between full lists", .listEvery)
     case .rollout: RootCause("the staged rollout", .soak)
+    case .skipped:
+      RootCause("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:
       RootCause(
         "a mirror that has exited",

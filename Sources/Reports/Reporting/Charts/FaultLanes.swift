@@ -78,3 +78,15 @@ extension String {
   /// column.
   var singleWidth: String { String(map { $0.columns == 1 ? $0 : "?" }) }
 }
+
+extension SeedResult {
+  /// Returns the faults and steps for the lanes of a web page, on an axis of `length` nanoseconds.
+  func disruptionIntervals(of length: Double) -> [ReplayView.Interval] {
+    timeline.filter(\.startsDisruption).map { start in
+      ReplayView.Interval(
+        from: Double(start.time) / length,
+        to: endTime(of: start).map { Double($0) / length } ?? 1, label: start.text,
+        kind: start.kind == .faultStarted ? .fault : .step)
+    }
+  }
+}

@@ -14,7 +14,7 @@ package struct StoryChart {
 
   private let outcomes: [Outcome]
   private let runs: [SeedResult]
-  private let isLag: Bool
+  let isLag: Bool
   /// The curves of each thing that is measured, with its title.
   private var groups: [(title: String, curves: [Curve])] = []
 
@@ -216,13 +216,7 @@ package struct StoryChart {
         ("\(groups[0].title)\($0.region.isEmpty ? "" : " in \($0.region)"): \($0.owner)", [$0])
       }
     return panels.map { title, curves in
-      let run = runs[curves[0].style]
-      let faults = run.timeline.filter(\.startsDisruption).map { start in
-        ReplayView.Interval(
-          from: Double(start.time) / duration,
-          to: run.endTime(of: start).map { Double($0) / duration } ?? 1, label: start.text,
-          kind: start.kind == .faultStarted ? .fault : .step)
-      }
+      let faults = runs[curves[0].style].disruptionIntervals(of: duration)
       let lines = curves.enumerated().map { number, curve in
         let points = heights(of: curve.series, count: 240).enumerated().map { index, height in
           height.map { LineChart.Point(x: Double(index) / 239, y: $0) }

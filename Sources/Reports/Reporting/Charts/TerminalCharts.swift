@@ -18,6 +18,7 @@ struct TerminalCharts {
       case .failover: "no hub marks a cluster as failed"
       case .traffic: "nothing is sent between regions"
       case .heatmap: "the scenario has only one region"
+      case .objects: "no step puts an object"
       case .leaders: "the result records no election"
       default: "no request succeeded in the measured time"
       }
@@ -38,7 +39,7 @@ struct TerminalCharts {
     case .traffic: TrafficTable(outcomes: outcomes, frame: frame).lines()
     case .failover:
       FailoverTable(outcomes: outcomes, frame: frame).table?.lines(in: frame.width) ?? []
-    case .answer, .table, .summary, .why, .setup: []
+    case .answer, .table, .summary, .objects, .why, .setup: []
     }
   }
 

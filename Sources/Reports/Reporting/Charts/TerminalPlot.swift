@@ -72,6 +72,15 @@ struct TerminalPlot {
     return line
   }
 
+  /// Returns one row of styled `cells` with a label on each side.
+  func labeledRow(_ label: String, _ cells: [Span], _ rightLabel: String) -> Line {
+    var line = leftMargin(label, isTick: false)
+    line.spans += cells
+    let padding = String(repeating: " ", count: max(0, columns - Line(cells).columns))
+    line.append(padding + " " + rightLabel, .faint)
+    return line
+  }
+
   /// Returns the rows of bars that show the faults and operator steps of `run`.
   func faultLanes(_ run: SeedResult, _ axis: TimeAxis) -> [Line] {
     FaultLanes(axis: axis, run: run).lanes().map { labeledRow("faults", $0) }

@@ -59,7 +59,8 @@ enum JUnitReport {
     return [safety]
       + judgement.items.map { item in
         let (limit, actual, seeds) = item.figureTexts(.auto)
-        var testCase = TestCase(name: "\(item.rule.subjectText) \(limit)")
+        let link = item.rule.answer == nil ? " " : " returns "
+        var testCase = TestCase(name: item.rule.subjectText + link + limit)
         switch item.verdict {
         case .met: break
         case .failed:

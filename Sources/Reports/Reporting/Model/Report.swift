@@ -106,6 +106,7 @@ package enum ReportBlock {
   /// Preformatted text, such as a scenario file (HTML only).
   case code(String)
   case lineChart(LineChart)
+  case lanes(LaneChart)
   /// Waterfall charts, side by side where there is room (HTML only).
   case waterfalls([WaterfallChart])
   case barTable(BarTable)

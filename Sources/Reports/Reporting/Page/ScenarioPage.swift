@@ -26,7 +26,7 @@ struct ScenarioPage {
       title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
       alerts: [summary.interruption].compactMap(\.self),
       summary: [text.lead], isLeadEmphasized: true,
-      pictures: text.details
+      pictures: text.details + screen.objectFigures
         + (screen.story?.pageCharts ?? PageCharts(outcomes: outcomes).percentiles) + screen.figures,
       footer: outcomes.pageFooter)
     if judgements.violationCount > 0 {

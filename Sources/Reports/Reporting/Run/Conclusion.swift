@@ -14,6 +14,8 @@ struct VerdictLine {
   var designs: [Int] = [0]
   var need: Need = .onlyWithNewCause
   var isUnended: Bool = false
+  /// Whether it is about the request of a step, which no row shows.
+  var isAboutStep: Bool = false
 
   init(_ row: ScoreRow?, _ claim: Statement.Claim, opening: String = "", after: Reason? = nil) {
     (self.row, reason) = (row, claim.reason)

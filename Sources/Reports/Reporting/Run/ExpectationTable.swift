@@ -36,7 +36,9 @@ struct ExpectationTable {
   /// The label, the value, the limits and the verdict of each expectation of a single scenario.
   var rows: [[Span]] {
     let items = outcomes.count > 1 ? [] : judgements.flatMap(\.items)
-    return items.filter { $0.verdict != .notJudged }.reduce(into: []) { rows, item in
+    // The expectations of steps stand beside their requests.
+    let judged = items.filter { $0.verdict != .notJudged && $0.rule.answer == nil }
+    return judged.reduce(into: []) { rows, item in
       let label = outcomes[0].withoutProvider(item.rule.subjectText(inWords: true))
       var texts = item.figureTexts(frame.options.timeUnit, isRounded: !item.isUnmet)
       if case .metric(let metric, let statistic) = item.rule.subject,
@@ -63,10 +65,13 @@ struct ExpectationTable {
     zip(outcomes.indices, judgements).flatMap { index, judgement in
       judgement.items.filter(\.isUnmet).flatMap { item in
         let texts = item.figureTexts(frame.options.timeUnit)
-        let source = item.rule.line > 0 ? "line \(item.rule.line)" : "--expect"
+        let option = item.rule.answer == nil ? "--expect" : "--set"
+        let source = item.rule.line > 0 ? "line \(item.rule.line)" : option
         let seed =
           outcomes[index].runs.count > 1 ? item.worstSeed.map { ": worst seed \($0)" } : nil
-        let result = item.verdict == .failed ? "\(texts.actual) is not \(texts.limit)" : item.reason
+        let link = item.rule.answer == nil ? "is not" : "instead of"
+        let result =
+          item.verdict == .failed ? "\(texts.actual) \(link) \(texts.limit)" : item.reason
         return frame.wrapped(
           "\(item.verdictText.short) \(item.rule.subjectText)\(outcomes.titleSuffix(index)): "
             + "\(result) (\(source)\(seed ?? ""))", item.style)
@@ -96,6 +101,7 @@ extension Judgement.Item {
   func figureTexts(_ unit: ReportOptions.TimeUnit, isRounded: Bool = false) -> FigureTexts {
     let decided = metSeeds.count + failedSeeds.count + undecidedSeeds.count
     let seeds = verdict == .notJudged ? "-" : "\(metSeeds.count)/\(decided)"
+    if let expected = rule.answer { return (expected.value, answer ?? "no answer", seeds) }
     guard case .metric(let metric, let statistic) = rule.subject else {
       return ("none", counted(actual ?? 0, "violation"), seeds)
     }
@@ -127,6 +133,7 @@ extension ExpectRule {
     var parts =
       switch subject {
       case .invariant(let name): ["invariant \(name)"]
+      case .answer(let expected): [expected.request]
       case .metric(let metric, let statistic):
         [
           (inWords ? metric.entry.title : metric.rawValue)

@@ -11,6 +11,8 @@ package struct ReportSummary {
   /// The notice that the command was interrupted; nil if it was not.
   let interruption: String?
   let outcomes: [Outcome]
+  /// The runs whose named objects are shown; empty if no step names one.
+  let objects: [ObjectRun]
   private let prices: InfrastructurePrices
   /// The sentence about violated invariants, which comes first; empty if there are none.
   private let violations: [String]
@@ -24,7 +26,8 @@ package struct ReportSummary {
     table = ScorecardTable(outcomes, price: price, prices: prices)
     self.prices = prices
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
-    headline = Headline(table, causes)
+    objects = ObjectRun.all(outcomes, judgements)
+    headline = Headline(table, causes, ObjectFindings(runs: objects))
     interruption = ReportCaveats.interruptionNotice(of: all)
     violations = judgements.flatMap(\.violations).prefix(1).map {
       "The invariant \($0.violation.invariant) was violated with seed \($0.seed)."
@@ -49,7 +52,8 @@ package struct ReportSummary {
         alerts: alerts, findings: headline.findings,
         causes: further.filter { $0 != headline.findings[0].brief }, context: headline.context)
     }
-    let (harms, calm) = (headline.findings.filter { $0.row != nil }, headline.unharmed)
+    let harms = headline.findings.filter { $0.row != nil || $0.isAboutStep }
+    let calm = headline.unharmed
     let more =
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
     let found = Conclusion.abridging(harms + more.map { VerdictLine($0) })

@@ -124,6 +124,8 @@ package struct ScenarioReport: Exportable {
     case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
+    case .objects where !summary.objects.isEmpty:
+      StripChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
     case .why: [.lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())]
     default:
       [.lines(TerminalCharts(outcomes: shown, judgements: judgements, frame: frame).lines(kind))]
@@ -164,8 +166,8 @@ package struct ScenarioReport: Exportable {
   private func markdownOpening(_ screen: FirstScreen) -> [ReportBlock] {
     let title = isComparison ? shown.shortNames.joined(separator: " vs. ") : shown[0].titleOrName
     return [.rendered("## \(markdownEscaped(title))\n")]
-      + ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true) + screen.figures
-      + screen.verdict.blocks + [.rendered("### Details\n")]
+      + ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true)
+      + screen.objectFigures + screen.figures + screen.verdict.blocks + [.rendered("### Details\n")]
   }
 
   /// What was simulated.

@@ -8,6 +8,10 @@ extension Headline {
 
   /// Returns the findings, the most important first.
   var comparison: [VerdictLine] {
+    // A few requests of steps cannot rank designs, and without a load nothing else can.
+    if !objects.runs.isEmpty, table.latencies.isEmpty {
+      return table.harms.prefix(1).map { finding($0, worst(in: $0)) }
+    }
     let isRanked = table.isComparable.normal && table.isComparable.failures
     var winners = Array(table.cards.indices)
     var (wins, prices): ([(row: ScoreRow, loser: Int)], [ScoreRow]) = ([], [])

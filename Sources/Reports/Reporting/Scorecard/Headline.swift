@@ -7,6 +7,7 @@ import FedsimText
 struct Headline {
   let table: ScorecardTable
   let causes: [MeasuredCauses]
+  let objects: ObjectFindings
   /// The findings, the most important first. There is at least one.
   private(set) var findings: [VerdictLine] = []
   /// The sentences on the faults, on what was not harmed and on normal operation.
@@ -15,11 +16,14 @@ struct Headline {
   var outcomes: [Outcome] { causes.map(\.outcome) }
 
   /// Creates the sentences about the worst harms, and about every harm that has not ended.
-  init(_ table: ScorecardTable, _ causes: [MeasuredCauses]) {
-    self.table = table
-    self.causes = causes
+  init(_ table: ScorecardTable, _ causes: [MeasuredCauses], _ objects: ObjectFindings) {
+    (self.table, self.causes, self.objects) = (table, causes, objects)
     var clauses: [String]
     (findings, clauses) = causes.count > 1 ? (comparison, faults + clients + unharmed) : single
+    // Only what happens to the requests of a load matters more than those of steps.
+    let isAboutLag = [.lagMedian, .lagLongest].contains(findings.first?.row)
+    let position = table.latencies.isEmpty || isAboutLag ? 0 : min(1, findings.count)
+    findings.insert(contentsOf: objects.harms, at: position)
     if findings.isEmpty {
       findings = [
         VerdictLine(
@@ -80,8 +84,10 @@ struct Headline {
     return habits[kind].map { ["users \($0)\(isProxied ? ", which end at the proxy" : "")"] } ?? []
   }
 
-  /// A clause that says that no request failed; empty if any did, or if none was made.
-  var unharmed: [String] {
+  /// The clauses that say that no request failed; empty if any did, or if none was made.
+  var unharmed: [String] { objects.calm + (objects.harms.isEmpty ? unharmedLoads : []) }
+
+  private var unharmedLoads: [String] {
     let rows: [ScoreRow] = [.callsFailed, .requestsFailed, .callDowntime, .apiDowntime]
     let figures = rows.map { row in table.cards.compactMap { $0[row]?.value } }
     guard figures[0].allSatisfy({ $0 == 0 }) else { return [] }

@@ -5,11 +5,15 @@ import FedsimScorecards
 /// terminal the verdict comes last, so that it is visible when the command ends.
 package struct FirstScreen {
   /// A part that is shown if there is room for it.
-  private enum Extra { case story, write, latency, stages, row, expectation, note, finding }
+  private enum Extra {
+    case object, request, story, write, latency, stages, row, expectation, note, finding
+  }
 
   package static let maxLines: Int = 40
   /// The height beyond which a screen gets no lesser rows and notes.
   private static let usualLines: Int = 35
+  /// The number of steps' requests that a screen has even if it is too long.
+  private static let leastRequests: Int = 3
 
   let verdict: Conclusion
   private let report: ScenarioReport
@@ -18,14 +22,22 @@ package struct FirstScreen {
   private let table: ScreenTable
   private let checks: ExpectationTable
   let story: StoryChart?
+  private let objects: StripChart
+  private let requests: RequestTable
 
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
     (self.report, self.summary, self.frame) = (report, summary, frame)
     verdict = summary.verdict(isBrief: true)
     table = ScreenTable(summary, featured: verdict.findings.compactMap(\.row))
     checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
-    story = StoryChart(report.shown, summary.causes)
+    (objects, requests) = (StripChart(summary.objects, frame), RequestTable(summary.objects))
+    // The strips of named objects already show how long replication takes.
+    let chart = StoryChart(report.shown, summary.causes)
+    story = chart?.isLag == true && !summary.objects.isEmpty ? nil : chart
   }
+
+  /// The strips and requests of named objects for a web page or Markdown.
+  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() }
 
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
@@ -53,10 +65,13 @@ package struct FirstScreen {
       let tables = table.blocks(
         count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
         expectations: Array(expectations.prefix(count(.expectation))))
-      let events = (chart.isEmpty ? faults : []) + (count(.stages) > 0 ? [stages] : [])
+      let drawsFaults = !chart.isEmpty || !summary.objects.isEmpty && frame.draws
+      let events = (!drawsFaults ? faults : []) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
       var all: [ReportBlock] = [
-        .paragraph(question), .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
+        .paragraph(question), .group(objects.blocks(ofFirst: 1 + count(.object))),
+        .group(requests.blocks(limit: Self.leastRequests + count(.request))),
+        .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
       ]
       all += [.group(count(.write) > 0 ? write : [])]
       all += [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
@@ -66,6 +81,7 @@ package struct FirstScreen {
       return all + [.group(verdict.blocks + ending)]
     }
     var first: [Extra] = verdict.findings.dropFirst().map { _ in .finding }
+    first += objectExtras
     first += expectations.prefix(Self.maxLines).map { _ in .expectation }
     first += [.story, .write] + (warnings.count > essential ? [.note] : [])
     let rows = [Extra](repeating: .row, count: min(3, table.notableCount))
@@ -80,6 +96,14 @@ package struct FirstScreen {
           chosen.append(next.element)
         }
       })
+  }
+
+  /// The further objects and requests, in turns.
+  private var objectExtras: [Extra] {
+    (1..<Self.maxLines).flatMap { turn -> [Extra] in
+      (turn < objects.objects.count ? [.object] : [])
+        + (Self.leastRequests + turn <= requests.count ? [.request] : [])
+    }
   }
 
   /// The first latency in which designs differ, or that a fault raises without an outage.

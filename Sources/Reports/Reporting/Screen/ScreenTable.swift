@@ -62,9 +62,12 @@ struct ScreenTable {
     rows += lesser.flatMap(rows(of:))
   }
 
-  /// Whether a scenario has other steps than the built-in rollout.
+  /// Whether a scenario has other steps than the built-in rollout and requests for named objects.
   private var hasOwnSteps: Bool {
-    designs.contains { $0.outcome.parsedDocument?["steps"] != nil }
+    designs.contains { design in
+      let steps = design.outcome.parsedDocument?["steps"]?.elements ?? []
+      return steps.contains { $0["do"]?.string.flatMap(ObjectAction.init) == nil }
+    }
   }
 
   /// Returns a row of the parts of a scenario, or else one for each design's worst region.
@@ -114,8 +117,10 @@ struct ScreenTable {
         guard isLag, designs[index].outcome.clusters.count == 1 else {
           return Span("not simulated", .faint)
         }
-        return Span(
-          row.isNormal || !table.cards[index].showsHarm(.apiDowntime) ? "at once" : "no answer")
+        let requests = designs[index].outcome.runs.flatMap(\.objects).flatMap(\.requests)
+        let hasOutage =
+          table.cards[index].showsHarm(.apiDowntime) || requests.contains { $0.error != nil }
+        return Span(row.isNormal || !hasOutage ? "at once" : "no answer")
       }
       var card = table.cards[designs.count > 1 ? index : 0]
       card[row] = figure

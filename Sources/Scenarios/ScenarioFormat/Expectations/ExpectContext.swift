@@ -85,7 +85,8 @@ struct ExpectContext {
     case .endUsers: (hasEndUsers, "no load calls a service in a Kubernetes cluster")
     case .database: (hasDatabase, "no call reaches a service with \"replication\"")
     case .faults: (hasFault, "there is no fault to recover from")
-    case .steps: (!steps.isEmpty, "there are no steps")
+    case .steps:
+      (steps.contains { $0.request == nil }, "there are no steps other than put, get and delete")
     case .recoveryStep:
       (steps.contains(where: \.isRecovery), "there is no restoreSnapshot or forceNewCluster step")
     }

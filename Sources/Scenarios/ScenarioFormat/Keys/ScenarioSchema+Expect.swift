@@ -111,6 +111,8 @@ extension ExpectRule {
     var values: JSONNode =
       switch subject {
       case .invariant(let name): ["invariant": .string(name)]
+      case .answer(let expected):
+        ["request": .string(expected.request), "returns": .string(expected.value)]
       case .metric(let metric, let statistic):
         [
           "metric": .string(metric.rawValue), "stat": .string(statistic.rawValue),

@@ -39,7 +39,7 @@ extension ScenarioSchema {
     ]
 
   static let stepKeys: KeyTable<StepPlan> = KeyTable(
-    "step", "a step", "An action that an operator performs during the run.",
+    "step", "a step", "An action that an operator or a user performs during the run.",
     refusals: [
       "kind": "set the action of a step with \"do\"",
       "for": "set the time limit of a step with \"timeout\"",
@@ -62,7 +62,8 @@ extension ScenarioSchema {
         "timeout", \.patience, .duration(.wait),
         fallback: "{default}, plus the `takes` of a recovery", formerly: ["patience"],
         "The time after which an unfinished step fails. Until then, requests that etcd temporarily "
-          + "rejects are retried every second."),
+          + "rejects are retried every second. A `put`, `get` or `delete` is not retried, and by "
+          + "default has the timeout of a load."),
     ],
     resolvedOrder: ["text", "start", "patience", "do", "startsAfter"],
     derived: { step, resolved in
@@ -86,7 +87,7 @@ extension ScenarioSchema {
     "stepTrigger", "a trigger", trigger.summary, trigger.fields)
 
   private static let kindsOfStep: [KeyTable<StepPlan>.Variant] =
-    kindsOfOperatorStep + kindsOfDeploymentStep
+    kindsOfOperatorStep + kindsOfDeploymentStep + kindsOfObjectStep
 
   private static let kindsOfOperatorStep: [KeyTable<StepPlan>.Variant] = [
     .init(

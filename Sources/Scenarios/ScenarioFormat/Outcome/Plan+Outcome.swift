@@ -30,7 +30,7 @@ extension Plan {
     outcome.runs = runs.sorted { $0.seed < $1.seed }
     outcome.topology = topologyText
     outcome.clients = clientsText
-    outcome.steps = steps.map(summary)
+    outcome.steps = steps.filter { $0.request == nil }.map(summary)
     outcome.published = published
     outcome.system = federation.map(summary)
     outcome.settings = settings

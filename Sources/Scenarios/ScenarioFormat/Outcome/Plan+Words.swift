@@ -143,6 +143,7 @@ extension Plan {
     case .changePlacement: "the placement policy changes"
     case .deployment(_, let name, let change):
       "the Deployment \(name) is \(change.action.rawValue)d"
+    case .request(let request): "a client sends the request \(request.text)"
     }
   }
 

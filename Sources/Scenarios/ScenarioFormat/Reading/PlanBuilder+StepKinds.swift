@@ -231,6 +231,7 @@ extension PlanBuilder {
     case .drainCluster(let group): "drain \(groups[group].plan.name)"
     case .uncordonCluster(let group): "uncordon \(groups[group].plan.name)"
     case .changePlacement: "change placement"
+    case .request(let request): request.text
     case .deployment(let group, let name, let change):
       step.route == .direct && isDelivered(name)
         ? "edit \(groups[group].plan.name)/\(name)"

@@ -1,5 +1,6 @@
 import FedsimControlPlane
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 extension PlanBuilder {
@@ -18,10 +19,19 @@ extension PlanBuilder {
   }
 
   mutating func readSteps() {
+    var layout = plan
+    (layout.regions, layout.links) = (regions.map(\.plan), links)
+    (layout.groups, layout.federation) = (groups.map(\.plan), federation)
+    var objects = ObjectStepReader(layout: layout, regionIndex: regionIndex)
+    var views: [ObjectView] = []
     for (view, newcomers) in zip(root.views("steps"), newcomers) {
-      guard let kind = stepKind(view, newcomers), let (start, after) = readStart(of: view) else {
-        continue
-      }
+      let kind: StepPlan.Kind? =
+        if let action: ObjectAction = view.choice("do") {
+          objects.request(action, view, &findings).map { .request($0) }
+        } else {
+          stepKind(view, newcomers)
+        }
+      guard let kind, let (start, after) = readStart(of: view) else { continue }
       var plan = read(ScenarioSchema.stepKeys, from: view)
       (plan.kind, plan.start) = (kind, .event(start))
       if case .deployment(_, _, let change) = kind {
@@ -37,6 +47,7 @@ extension PlanBuilder {
       }
       rejectDuplicateID(view, among: steps)
       steps.append(EventDraft(plan, view, dependency: after?.isOnStep == true ? after : nil))
+      views.append(view)
       if plan.isRecovery, root.node("federation") != nil {
         findings.add(
           .conflictingKeys, "restoreSnapshot and forceNewCluster cannot be used in a federation",
@@ -56,5 +67,13 @@ extension PlanBuilder {
       }
       faults[fault].plan.start = .afterStep(step, delay: after.delay)
     }
+    let requests = views.enumerated().compactMap { index, view in
+      steps[index].plan.request.map {
+        ObjectStepReader.Step(index: index, view: view, request: $0, start: start(ofStep: index))
+      }
+    }
+    // A step that could not be read would make the others look wrong.
+    if views.count == root.views("steps").count { objects.check(requests, &findings) }
+    plan.rules += requests.compactMap { $0.rule(locate: locate) }
   }
 }

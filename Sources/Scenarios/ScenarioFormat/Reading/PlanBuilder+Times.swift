@@ -81,7 +81,7 @@ extension PlanBuilder {
     return times.min()
   }
 
-  private func start(ofStep number: Int) -> Int64? {
+  func start(ofStep number: Int) -> Int64? {
     var (sum, current) = (Int64(0), number)
     for _ in steps {
       switch steps[current].plan.start {

@@ -12,7 +12,8 @@ extension PlanBuilder {
     }
     warnOfTimes()
     checkHubKeyLimit()
-    let used = loads.map(\.namespace) + (federation?.services.map(\.namespace) ?? [])
+    var used = loads.map(\.namespace) + (federation?.services.map(\.namespace) ?? [])
+    if steps.contains(where: { $0.plan.request != nil }) { used.append(LoadPlan.defaultNamespace) }
     for shared in sharedNamespaces where !used.contains(shared.name) {
       findings.add(
         .withoutEffect, "no load or service uses the namespace \(quoted(shared.name))",

@@ -1,9 +1,10 @@
 /// The limits on totals that several scenario keys determine, such as regions x clusters x members.
-/// Each is near the size at which a run needs gigabytes of memory.
+/// Most are near the size at which a run needs gigabytes of memory.
 package enum SizeLimit: CaseIterable {
   case clusters, members, peerClusters, federatedClusters, faults, streams, routes
   case requestsInFlight, keys, existingCopies, zipfKeys, serviceImports, endpoints
   case nodes, pods, cachedObjects, kubectlUsers, apiServerPaths, serviceRoutes, callPaths
+  case namedObjects
 
   /// The largest count that is accepted.
   package var maximum: Int { definition.maximum }
@@ -43,6 +44,7 @@ package enum SizeLimit: CaseIterable {
         100_000_000, "keys in Zipf distributions",
         "keys x regions, over all loads that choose keys by Zipf's law"
       )
+    case .namedObjects: (16, "named objects", "the different objects that steps put")
     case .serviceImports: (200_000, "service imports", "services x clusters")
     case .nodes:
       (20_000, "Kubernetes nodes", "workers and those that autoscalers can add, over all clusters")

@@ -148,18 +148,6 @@ struct SchemaChecker {
     }
   }
 
-  private func nameProblem(_ text: String) -> String? {
-    if text.isEmpty { return "is empty" }
-    if text.count > 64 { return "has more than 64 characters" }
-    let isPlain = text.allSatisfy { character in
-      (!character.isWhitespace || character == " ") && character != "/" && character != "\""
-        && !character.unicodeScalars.contains(where: \.isTerminalControl)
-    }
-    if !isPlain { return "must not contain a slash, a quote or a control character" }
-    let words = text.split(separator: " ", omittingEmptySubsequences: false)
-    return words.contains("") ? "has a leading, trailing or repeated space" : nil
-  }
-
   private mutating func refuse(_ node: JSONNode, _ type: SchemaType, subject: String) {
     if node.isInvalid { return }
     var form = (type.form(around: node) ?? type.number(in: node)).map { "write \($0)" } ?? ""
@@ -183,4 +171,17 @@ struct SchemaChecker {
       findings.add(problem.finding(node, units, isNumber: isNumber))
     }
   }
+}
+
+/// Returns what keeps `text` from being a name, as a predicate; nil if it is one.
+func nameProblem(_ text: String) -> String? {
+  if text.isEmpty { return "is empty" }
+  if text.count > 64 { return "has more than 64 characters" }
+  let isPlain = text.allSatisfy { character in
+    (!character.isWhitespace || character == " ") && character != "/" && character != "\""
+      && !character.unicodeScalars.contains(where: \.isTerminalControl)
+  }
+  if !isPlain { return "must not contain a slash, a quote or a control character" }
+  let words = text.split(separator: " ", omittingEmptySubsequences: false)
+  return words.contains("") ? "has a leading, trailing or repeated space" : nil
 }

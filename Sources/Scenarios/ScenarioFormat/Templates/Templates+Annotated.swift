@@ -331,6 +331,7 @@ extension Templates {
         { "at": "70s", "do": "upgrade", "group": "side", "version": "3.6", "preVote": true }
         // Other actions: "addMember", "removeMember", "replaceMember", "transferLeader",
         // "destroy", "defragment", "saveSnapshot" and "disarmAlarm".
+        // To write and read an object of your own: "put", "get" and "delete".
         // With a hub: "drainCluster", "uncordonCluster" and "changePlacement".
         // Without a federation: "forceNewCluster", and restoring a periodic backup:
         // { "at": "80s", "do": "restoreSnapshot", "savedEvery": "5m", "takes": "30s" }

@@ -74,7 +74,10 @@ extension TracedRun {
     guard let federation else { return .transit }
     let sampler = lagSampler ?? LagSampler(federation)
     lagSampler = sampler
-    return sampler.lagCause(
-      on: FederationLink(origin: origin, importer: importer), federation.transport, engine)
+    let link = FederationLink(origin: origin, importer: importer)
+    let cause = sampler.lagCause(on: link, federation.transport, engine)
+    guard cause == .transit else { return cause }
+    let skipped = sampler.skippedVersions(federation.transport, federation.replication.ledger)
+    return skipped[link] == nil ? .transit : .skipped
   }
 }

@@ -100,6 +100,7 @@ extension ClientContext {
   public mutating func retryAfterFailure(_ id: OperationID) -> Bool {
     // An error of an earlier attempt can arrive after the next attempt has been sent.
     guard let failure = operations[id].failure else { return true }
+    guard !loads[operations[id].load].plan.isClientOfSteps else { return false }
     let (load, member, now) = (operations[id].load, operations[id].member, now)
     let isConnectionLost = failure == .reset || failure == .silent
     if failure == .refused || isConnectionLost {

@@ -52,6 +52,7 @@ public struct ClientContext {
 
   /// Creates the engine, the loads and the federation of `plan`, and fills the members' stores.
   public init(plan: Plan, seed: UInt64) throws(SetupError) {
+    let plan = plan.withClientsOfSteps
     var engine = try Engine(
       plan: plan, seed: seed, ownerActors: plan.loads.count + plan.groups.count + 1,
       objectOwner: plan.federation?.owner)

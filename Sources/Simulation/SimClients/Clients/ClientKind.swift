@@ -74,6 +74,9 @@ public enum SystemChange: Sendable {
   case clusterRebuilt(ClusterID, founders: [MemberIndex])
   /// The step with this index, which changes a Deployment, begins.
   case rolloutDue(Int)
+  /// The step with this index, which sends one request, begins. It ends with the step event that
+  /// has this `token`.
+  case requestDue(Int, token: UInt32)
   /// The federation has requests for its Kubernetes clusters.
   case clusterRequestsQueued
   /// No further event will be handled.

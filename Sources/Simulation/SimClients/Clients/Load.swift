@@ -109,8 +109,8 @@ public struct Load: Sendable {
     responseHop = Hop(
       machine.clientHop, spread, Draws(seed: seed, .machineHop, key, 2), keepsOrder: false)
     arrivals = ArrivalProcess(plan.arrivals, draws: Draws(seed: seed, .arrivals, key))
-    mix = WeightedChoice(
-      plan.mix.map { ($0.operation, $0.weight) }, draws: Draws(seed: seed, .operations, key))
+    let shares = plan.isClientOfSteps ? [(.put, 1)] : plan.mix.map { ($0.operation, $0.weight) }
+    mix = WeightedChoice(shares, draws: Draws(seed: seed, .operations, key))
     keyBlock = engine.keys.block(of: plan)
     keys = KeyChooser(plan.keyChoice, count: plan.keyCount, draws: Draws(seed: seed, .keys, key))
     objectRegions = WeightedChoice(

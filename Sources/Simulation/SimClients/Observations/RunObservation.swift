@@ -34,6 +34,7 @@ public enum RunObservation: Sendable {
   case hiddenFailures([AttemptFailure], LoadIndex, began: SimTime)
   indirect case capacityChanged(CapacitySample)
 
+  case namedObjects(NamedObjectObservation)
   case lease(LeaseObservation)
   /// Something happened to the watcher with this index.
   case watch(Int, WatchObservation)

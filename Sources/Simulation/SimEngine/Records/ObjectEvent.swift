@@ -32,6 +32,8 @@ public enum ObjectEvent: Equatable, Sendable {
   case sent(identity: UInt64?, Carrier, to: ClusterID, arrival: SimTime?)
   /// The cluster has committed a copy, which delivers these versions, oldest first.
   case copied([LagSample], proposedAt: SimTime)
+  /// The conflict rule does not show the version that the cluster is about to report as `copied`.
+  case hidden(SharedObjects.Fate)
   /// Every cluster that is to have the object has its newest version.
   case converged
   /// A client has asked to delete the object, which stays until its copies are gone.

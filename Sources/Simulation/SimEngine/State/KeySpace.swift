@@ -1,10 +1,12 @@
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// The numbering of the loads' keys. Each pair of resource kind and namespace has one block of
-/// keys, which is divided evenly among the regions that have clients.
+/// keys, which is divided evenly among the regions that have clients. The keys of the objects that
+/// steps name follow the blocks.
 public struct KeySpace: Sendable {
   /// A contiguous range of keys for one resource kind in one namespace.
   public struct Block: Hashable, Sendable {
@@ -29,6 +31,9 @@ public struct KeySpace: Sendable {
   private var writers: ContiguousArray<UInt16> = []
   /// The position of each region's keys within a block; nil for a region without keys.
   private var positions: [Int?]
+  /// The objects that steps name. Under a conflict rule, each has a key for every cluster that
+  /// writes it. Otherwise it has one.
+  private var named: [(object: NamedObject, keys: [KeyID])] = []
 
   /// Numbers the objects of `plan`. `homes` is the cluster that owns the objects of each region.
   init(plan: Plan, homes: [ClusterID]) {
@@ -62,7 +67,38 @@ public struct KeySpace: Sendable {
         }
       }
     }
+    for object in plan.namedObjects { addKeys(of: object, in: plan) }
   }
+
+  private mutating func addKeys(of object: NamedObject, in plan: Plan) {
+    let writes = plan.steps.compactMap(\.request).filter {
+      $0.object == object && $0.action != .get
+    }
+    let writers = Set(writes.map(\.group)).ordered()
+    let keys = writers.prefix(plan.federation?.conflicts == nil ? 1 : .max).map { writer in
+      // The prefix keeps it apart from the objects of loads and services.
+      catalogue.intern(
+        ObjectKey(
+          kind: object.kind, namespace: LoadPlan.defaultNamespace, name: "named/\(object.name)",
+          origin: ClusterID(writer)))
+    }
+    named.append((object, keys))
+  }
+
+  /// Returns the first key of an object that steps name; nil if none does.
+  public func namedKey(_ object: NamedObject) -> KeyID? {
+    named.first { $0.object == object }?.keys.first
+  }
+
+  /// Returns the named object that has `key`; nil for other keys.
+  public func namedObject(of key: KeyID) -> NamedObject? {
+    namedIndex(of: key).map { named[$0].object }
+  }
+
+  private func namedIndex(of key: KeyID) -> Int? { named.firstIndex { $0.keys.contains(key) } }
+
+  /// The keys of all named objects, ascending.
+  public var namedKeys: [KeyID] { named.flatMap(\.keys) }
 
   /// Returns the scopes that `loads` use, ordered by kind and then by namespace.
   private static func kindsAndNamespaces(of loads: [LoadPlan]) -> [KindAndNamespace] {
@@ -118,13 +154,17 @@ public struct KeySpace: Sendable {
   /// Returns the index of `key` among all keys of its region. When all clusters write the same
   /// objects, keys with the same index are the clusters' versions of one object.
   public func sharedObjectNumber(of key: KeyID) -> Int? {
-    guard let (own, _, number) = location(of: key) else { return nil }
+    guard let (own, _, number) = location(of: key) else {
+      return namedIndex(of: key).map { objectsPerRegion + $0 }
+    }
     return blocks.prefix { $0.block != own }.reduce(number) { $0 + $1.block.keysPerRegion }
   }
 
   /// Returns the keys of all regions that have the same `sharedObjectNumber` as `key`.
   public func keysOfSameObject(as key: KeyID) -> [KeyID] {
-    guard let (block, _, number) = location(of: key) else { return [key] }
+    guard let (block, _, number) = location(of: key) else {
+      return namedIndex(of: key).map { named[$0].keys } ?? [key]
+    }
     return positions.indices.filter { positions[$0] != nil }
       .map { self.key(number, block: block, region: $0) }
   }
@@ -142,13 +182,14 @@ public struct KeySpace: Sendable {
   /// Returns the name that reports use for `key`: its region and its number there, from 1.
   public func name(of key: KeyID, in plan: Plan) -> String {
     guard let region = writerRegion(of: key), let number = sharedObjectNumber(of: key) else {
-      return "\(key.index)"
+      return namedObject(of: key)?.text ?? "\(key.index)"
     }
     return "\(plan.regions[region].name)/\(number + 1)"
   }
 
   /// Returns the key with the given `name`, whose region may omit the provider.
   public func key(named name: String, in plan: Plan) -> KeyID? {
+    if let key = NamedObject(name).flatMap(namedKey) { return key }
     let parts = name.split(separator: "/")
     guard parts.count == 2, let number = Int(parts[1]), number > 0,
       let region = plan.regions.firstIndex(where: {

@@ -45,12 +45,15 @@ public struct LagSampler: Sendable {
     var copies = 0
     // The longest backlog of any cluster that is up and reachable.
     var longestReachable = 0
+    let skipped = skippedVersions(transport, ledger)
     for link in undelivered > 0 ? links : [] {
       let count = ledger.unseenCount(
         from: ReplicaID(link.origin), at: ReplicaID(link.importer))
       guard count > 0 else { continue }
       let cause = lagCause(on: link, transport, engine)
-      missing[cause, default: 0] += Int64(count)
+      let lost = cause == .transit ? skipped[link] ?? 0 : 0
+      if lost > 0 { missing[.skipped, default: 0] += Int64(lost) }
+      if count > lost { missing[cause, default: 0] += Int64(count - lost) }
       copies += count
       if !cause.isOutage { longestReachable = max(longestReachable, count) }
     }
@@ -75,6 +78,23 @@ public struct LagSampler: Sendable {
       OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(backlog)),
       bottleneck: isLimit && hasOutage == hadOutage ? cause?.rawValue : nil)
     hadOutage = hasOutage
+  }
+
+  /// Returns the number of missing versions that the mirror of each link has passed over, and so
+  /// will never copy. The result must not be iterated.
+  public func skippedVersions(_ transport: FederationTransport, _ ledger: StalenessLedger)
+    -> [FederationLink: Int]
+  {
+    guard !setup.keepsOrder, setup.strategy.mirrorsPeers else { return [:] }
+    var counts: [FederationLink: Int] = [:]
+    ledger.forEachUndelivered { source, revision, _, lacking in
+      let origin = ClusterID(Int(source.index))
+      for importer in lacking.map({ ClusterID(Int($0.index)) })
+      where transport.agents[importer].hasDropped(revision, of: origin) {
+        counts[FederationLink(origin: origin, importer: importer), default: 0] += 1
+      }
+    }
+    return counts
   }
 
   private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: Engine)

@@ -36,7 +36,7 @@ public struct ReplicationMonitor: Sendable {
     ledger = StalenessLedger(
       replicaCount: setup.clusterCount, isPlaced: setup.authority != nil || catalogue.hasSecrets)
     guard setup.authority == nil, catalogue.hasSecrets else { return }
-    for key in keys.loadKeys where setup.reachesOthers(key, catalogue) {
+    for key in Array(keys.loadKeys) + keys.namedKeys where setup.reachesOthers(key, catalogue) {
       for cluster in (0..<setup.clusterCount).map({ ClusterID($0) })
       where catalogue.isShared(key, with: cluster) {
         ledger.place(key, at: ReplicaID(cluster))

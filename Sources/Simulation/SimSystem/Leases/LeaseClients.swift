@@ -104,9 +104,8 @@ struct LeaseClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
-      .operatorActs,
-      .runEnded:
+    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .requestDue,
+      .clusterRequestsQueued, .operatorActs, .runEnded:
       break
     case .memberStepped(let member):
       if context.engine.output.leasesChanged { lessors.handleLeaseChanges(at: member, &context) }

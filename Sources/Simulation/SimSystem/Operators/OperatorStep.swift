@@ -56,6 +56,7 @@ struct OperatorStep: Sendable {
 
   /// Continues the step. `latestBackup` is the latest snapshot of its cluster, if there is one.
   mutating func advance(latestBackup: StateSnapshot?, _ system: inout SimulatedSystem) {
+    if plan.request != nil { return advanceRequest(&system) }
     let now = system.engine.now
     if phase == .waiting { begin(latestBackup: latestBackup, &system) }
     if isAwaitingResponse { (isAwaitingResponse, lastError) = (false, .timedOut) }
@@ -103,6 +104,7 @@ struct OperatorStep: Sendable {
     case .changePlacement:
       let number = system.engine.plan.steps[...index].count { $0.newPlacement != nil }
       writeHubRecordAndAwaitMoves(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
+    case .request: break
     case .deployment:
       let results =
         plan.route == .hub
@@ -112,6 +114,16 @@ struct OperatorStep: Sendable {
         return scheduleAdvance(.milliseconds(100), &system.engine)
       }
       end(failure: results.contains(false) ? "the rollout did not complete" : nil, &system.engine)
+    }
+  }
+
+  /// Sends the step's request, or ends the step because that request has ended.
+  private mutating func advanceRequest(_ system: inout SimulatedSystem) {
+    if phase == .waiting {
+      (phase, token) = (.running, token + 1)
+      system.notifyClients(of: .requestDue(index, token: token))
+    } else {
+      phase = .ended
     }
   }
 

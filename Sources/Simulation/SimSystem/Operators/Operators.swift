@@ -40,7 +40,7 @@ public struct Operators: Sendable {
   private var backups: [ClusterID: StateSnapshot] = [:]
 
   public var isAnyStepRunning: Bool {
-    steps.contains { $0.phase == .running && !$0.plan.isRollout }
+    steps.contains { $0.phase == .running && $0.plan.isDisruption }
   }
 
   public init(plan: Plan) {
@@ -69,7 +69,7 @@ public struct Operators: Sendable {
     case .fault(let index, begins: false): faults[index].inject(begins: false, &system)
     case .step(let index, let token):
       guard steps[index].token == token, steps[index].phase != .ended else { return }
-      if !plan.steps[index].isRollout { system.notifyClients(of: .operatorActs) }
+      if plan.steps[index].isDisruption { system.notifyClients(of: .operatorActs) }
       let backup = plan.steps[index].group.flatMap { backups[ClusterID($0)] }
       steps[index].advance(latestBackup: backup, &system)
       scheduleDependentsIfEnded(index, &system.engine)
@@ -96,7 +96,7 @@ public struct Operators: Sendable {
   }
 
   public func countUnfinishedStepsAsFailed(_ engine: inout Engine) {
-    for step in steps where step.phase != .ended {
+    for step in steps where step.phase != .ended && step.plan.request == nil {
       engine.emit(.count(.stepsFailed, plan.labels(of: step.plan), 1))
     }
   }

@@ -81,9 +81,8 @@ struct WatchClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
-      .operatorActs,
-      .runEnded:
+    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .requestDue,
+      .clusterRequestsQueued, .operatorActs, .runEnded:
       break
     case .memberStepped(let member): emitChanges(appliedBy: member, &context)
     case .memberResponded(let member):

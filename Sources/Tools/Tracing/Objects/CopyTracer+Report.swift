@@ -21,16 +21,18 @@ extension CopyTracer {
       on: .object, in: source, lanes: lanes(for: arrivals, story),
       steps: steps(to: arrivals.shown.map(\.cluster), story),
       from: write?.proposedAt ?? dueAt)
-    let opening = write.map {
-      "Version \(version) of \(run.title(of: key))\($0.isDeletion ? ", its deletion," : "") is "
-        + "committed in \(plan.shortName(of: source)) within \((dueAt - $0.proposedAt).plainText)."
+    let opening = write.map { write in
+      let content = write.isDeletion ? ", its deletion," : ""
+      return "Version \(versionName) of \(run.title(of: key))\(content) is committed in "
+        + "\(plan.shortName(of: source)) within \((dueAt - write.proposedAt).plainText)."
     }
+    let defeat = defeat(plan)
+    let verb = defeat == nil ? "is synchronized to" : "arrives in"
     let reached =
-      arrivals.reached.isEmpty
-      ? nil : "From then, it is synchronized to \(arrivals.reached.listed)."
+      arrivals.reached.isEmpty ? nil : "From then, it \(verb) \(arrivals.reached.listed)."
     let focus = arrivals.shown.first { $0.cluster.number == query.group } ?? arrivals.shown.last
     report.conclusion = [
-      opening ?? "The hub places \(run.title(of: key)) in another cluster.", reached,
+      opening ?? "The hub places \(run.title(of: key)) in another cluster.", reached, defeat,
       arrivals.missing.map { "It has not reached \($0) when the run ends." },
       focus.flatMap { delay(to: $0.cluster, story) ?? parts(to: $0.cluster, plan) },
     ].compactMap(\.self)
@@ -40,6 +42,17 @@ extension CopyTracer {
         "committed": .number(dueAt.nanoseconds),
       ] + arrivals.json
     return report
+  }
+
+  /// Returns the sentence on the clusters that get the version but do not show it; nil if none.
+  private func defeat(_ plan: Plan) -> String? {
+    let defeats = routes.compactMap(\.defeat)
+    guard let main = defeats.first(where: \.isConflict) ?? defeats.first else { return nil }
+    let names = routes.indices.filter { routes[$0].defeat?.text == main.text }.map {
+      plan.shortName(of: ClusterID($0))
+    }
+    let reason = main.isConflict ? ", which was written concurrently" : ""
+    return "In \(names.brieflyListed), it \(main.text)\(reason)."
   }
 
   /// Returns the clusters through which the version gets to `cluster`, which is the last of them.
@@ -73,7 +86,7 @@ extension CopyTracer {
     if let write {
       let content = write.endpoints.map { ", with \(counted($0, "endpoint"))" } ?? ""
       steps.append(
-        .init("propose", "version \(version) enters the Raft log", home, at: write.proposedAt))
+        .init("propose", "version \(versionName) enters the Raft log", home, at: write.proposedAt))
       steps.append(
         .init("commit", "committed\(content)", home, since: write.proposedAt, at: dueAt).asAwaited)
     }
@@ -121,13 +134,16 @@ extension CopyTracer {
     guard let copy = route.copy else {
       return steps + [.init("missing", "the run ends without a copy", here, at: story.end).asHarm]
     }
+    let start = max(dueAt, copy.proposed)
+    if let defeat = route.defeat {
+      let step = Diagram.Step("conflict", defeat.text, here, since: start, at: copy.committed)
+      return steps + [defeat.isConflict ? step.asAwaited.asHarm : step.asAwaited]
+    }
     let noun =
       copy.version > version
       ? "the newer version \(copy.version)" : write?.isDeletion == true ? "deletion" : "copy"
     return steps + [
-      .init(
-        "copy", "\(noun) is committed", here, since: max(dueAt, copy.proposed), at: copy.committed
-      ).asAwaited
+      .init("copy", "\(noun) is committed", here, since: start, at: copy.committed).asAwaited
     ]
   }
 

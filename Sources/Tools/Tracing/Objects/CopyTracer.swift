@@ -26,6 +26,8 @@ final class CopyTracer {
     /// The first message that arrives with the version, and the latest that repeats it.
     var transfers: [Transfer] = []
     var copy: (version: Int, proposed: SimTime, committed: SimTime)?
+    /// Why the cluster does not show the version that it has got; nil if it does.
+    var defeat: VersionBook.Defeat?
     var waits: SampledWaits<LagCause> = SampledWaits()
     /// The latest of each kind of event of the cluster's watch on the way.
     var watchEvents: [(text: String, time: SimTime)] = []
@@ -44,15 +46,18 @@ final class CopyTracer {
   /// The write; nil if a hub has moved an older version to another cluster.
   private(set) var write: ObjectEvent.Write?
   private(set) var version: Int = 0
+  /// Its number, or the value that a step has given it.
+  private(set) var versionName: String = "0"
   private(set) var scheduledAt: SimTime?
   private(set) var routes: [Route]
   private(set) var hasConverged: Bool = false
-  private var book: VersionBook = VersionBook()
+  private var book: VersionBook
   private var sampledAt: SimTime = .zero
 
   init(_ run: TracedRun, _ key: KeyID, from source: ClusterID, dueAt: SimTime?) {
     (self.run, self.key, self.source, self.dueAt) = (run, key, source, dueAt)
     routes = run.engine.plan.groups.map { _ in Route() }
+    book = VersionBook(run, key)
     run.follow(key)
   }
 
@@ -89,6 +94,7 @@ final class CopyTracer {
     let own = book.record(event, in: cluster, at: now)
     if case .written(let new) = event, cluster == source, write == nil, now <= dueAt ?? now {
       (version, write) = (book.count, now == dueAt ? new : nil)
+      versionName = own?.name ?? "\(version)"
     }
     guard let dueAt, dueAt <= now, !hasConverged else { return }
     let number = own?.number ?? 0
@@ -113,6 +119,7 @@ final class CopyTracer {
       guard samples.contains(where: { $0.key == key && now - $0.lag == dueAt }) else { return }
       routes[cluster.number].copy = (number, proposed, now)
       routes[cluster.number].isExpected = true
+      routes[cluster.number].defeat = book.defeat(of: own, in: cluster, at: now)
     case .converged: hasConverged = now > dueAt
     default: break
     }

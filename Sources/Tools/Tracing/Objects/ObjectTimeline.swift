@@ -16,9 +16,11 @@ final class ObjectTimeline {
   private let limit: Int
   /// The time from the write that the stalest read missed until that read; nil to list all events.
   private let staleness: ClosedRange<SimTime>?
-  private var book: VersionBook = VersionBook()
+  private var book: VersionBook
   private var entries: [(time: SimTime, cluster: ClusterID, text: String)] = []
   private var omittedCount: Int = 0
+  /// Whether a cluster has held back the latest version, which all others may have.
+  private var hasDeferred: Bool = false
   /// The clusters whose lookups omit the followed endpoints. Never iterated.
   private var omitting: Set<ClusterID> = []
 
@@ -26,6 +28,7 @@ final class ObjectTimeline {
     (self.run, plan, self.staleness, self.limit) = (run, run.engine.plan, staleness, limit)
     keys =
       [key] + (plan.federation?.conflicts == nil ? [] : run.engine.keys.keysOfSameObject(as: key))
+    book = VersionBook(run, key)
     run.follow(key)
   }
 
@@ -37,8 +40,15 @@ final class ObjectTimeline {
       if case .written = event, let staleness, now <= staleness.lowerBound {
         (entries, omittedCount) = ([], 0)
       }
-      let version = book.record(event, in: cluster, at: now).map { "version \($0.number)" }
-      add(sentence(about: event, of: version ?? "an earlier version", in: cluster), in: cluster)
+      if case .written = event { hasDeferred = false }
+      let version = book.record(event, in: cluster, at: now)
+      let name = version?.text ?? "an earlier version"
+      if case .copied = event, let defeat = book.defeat(of: version, in: cluster, at: now) {
+        add("\(name) arrives and \(defeat.text)", in: cluster)
+        if defeat.fate == .deferred { hasDeferred = true }
+      } else if event != .converged || !hasDeferred {
+        add(sentence(about: event, of: name, in: cluster), in: cluster)
+      }
       return event != .converged || now < staleness?.upperBound ?? .distantFuture
     case .system(.staleRead(let key, let read, let cluster, let region)) where keys.contains(key):
       let origin =
@@ -87,13 +97,14 @@ final class ObjectTimeline {
       omitting.formSymmetricDifference([cluster])
     }
     return switch event {
-    case .written(let write) where write.isDeletion: "the object is deleted (\(version))"
+    case .written(let write) where write.isDeletion:
+      "the object is deleted (version \(book.count))"
     case .written(let write):
       "\(version) is written "
         + "(\(write.endpoints.map { counted($0, "endpoint") } ?? "\(write.bytes) bytes"))"
     case .sent(_, let carrier, let peer, nil) where carrier != .gossip:
       "\(version) is lost on its way to \(name(peer))"
-    case .sent: nil
+    case .sent, .hidden: nil
     case .copied(let samples, _):
       samples.last.map {
         "\(version) is visible here, \($0.lag.plainText) after "

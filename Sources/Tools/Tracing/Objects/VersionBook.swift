@@ -5,35 +5,83 @@ import FedsimPlans
 import FedsimReporting
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimText
 
 /// Numbers the versions of the followed object from 1, and says which one an event is about.
 struct VersionBook {
   struct Version {
     let number: Int
     let writer: ClusterID
+    let isDeletion: Bool
+    /// The value that a step has given it, in quotes, or else its number.
+    let name: String
+
+    var text: String { "version \(name)" }
   }
 
+  /// What a conflict rule does with a version that it does not show when it arrives.
+  struct Defeat {
+    /// A predicate, such as "loses to version 3".
+    let text: String
+    let fate: SharedObjects.Fate
+
+    var isConflict: Bool { if case .lost = fate { true } else { false } }
+  }
+
+  /// The steps that write the followed object; empty unless it is a named one.
+  private let steps: [StepPlan]
   private(set) var count: Int = 0
   /// The versions that some cluster may lack, by their values and by their times. Never iterated.
   private var byIdentity: [UInt64?: Version] = [:]
   private var byTime: [SimTime: Version] = [:]
   private var hasConverged: Bool = false
+  /// The fate of the version whose `copied` event comes next; nil if it is visible.
+  private var fate: (fate: SharedObjects.Fate, cluster: ClusterID, time: SimTime)?
+
+  init(_ run: TracedRun, _ key: KeyID) {
+    steps = run.engine.keys.namedObject(of: key) == nil ? [] : run.engine.plan.steps
+  }
 
   /// Records `event`, and returns its version; nil if it has none, or one from before the run.
   mutating func record(_ event: ObjectEvent, in cluster: ClusterID, at now: SimTime) -> Version? {
     switch event {
     case .written(let write):
-      if hasConverged { (byIdentity, byTime, hasConverged) = ([:], [:], false) }
+      // A named object has few versions, and a late arrival may lose to any of them.
+      if hasConverged, steps.isEmpty { (byIdentity, byTime) = ([:], [:]) }
+      hasConverged = false
       count += 1
-      byTime[now] = Version(number: count, writer: cluster)
+      let step = steps.isEmpty ? nil : write.identity.map { steps[StepVersion.step(of: $0)] }
+      let name = step?.request?.value.map { "\"\($0)\"" } ?? "\(count)"
+      byTime[now] = Version(
+        number: count, writer: cluster, isDeletion: write.isDeletion, name: name)
       byIdentity[write.identity] = byTime[now]
       return byTime[now]
     case .sent(let identity, _, _, _), .ordered(_, let identity): return byIdentity[identity]
     case .withdrawn: return byIdentity[nil]
     case .copied(let samples, _): return samples.last.flatMap { byTime[$0.acknowledgedAt] }
+    case .hidden(let new):
+      fate = (new, cluster, now)
+      return nil
     default:
       if event == .converged { hasConverged = true }
       return nil
+    }
+  }
+
+  /// Returns why `cluster` does not show the `version` that it has just copied; nil if it does.
+  func defeat(of version: Version?, in cluster: ClusterID, at now: SimTime) -> Defeat? {
+    guard let fate, fate.cluster == cluster, fate.time == now else { return nil }
+    func name(_ identity: UInt64?) -> String {
+      identity.map { byIdentity[$0]?.text ?? "an earlier version" } ?? "a deletion"
+    }
+    switch fate.fate {
+    case .visible: return nil
+    case .replaced(by: nil) where version?.isDeletion == true: return nil
+    case .lost(let winner): return Defeat(text: "loses to \(name(winner))", fate: fate.fate)
+    case .replaced(let successor):
+      return Defeat(text: "has already been replaced by \(name(successor))", fate: fate.fate)
+    case .deferred:
+      return Defeat(text: "is held back, because its timestamp is too far ahead", fate: fate.fate)
     }
   }
 }
@@ -47,7 +95,11 @@ extension TracedRun {
 
   /// Returns the kind and the name of `key`, such as "ConfigMap us-east-1/17".
   func title(of key: KeyID) -> String {
-    (engine.keys.catalogue.object(key).map { "\($0.kind) ".capitalizedFirst } ?? "") + name(of: key)
+    if let object = engine.keys.namedObject(of: key) {
+      return "\(object.kind.rawValue) \(object.name)"
+    }
+    return (engine.keys.catalogue.object(key).map { "\($0.kind) ".capitalizedFirst } ?? "")
+      + name(of: key)
   }
 
   /// Returns the object called `name`, or throws the error that says which names there are.
@@ -58,8 +110,11 @@ extension TracedRun {
       "An object's name is the region of its clients and a number from 1 to "
         + "\(engine.keys.objectsPerRegion), such as '\(self.name(of: $0))'."
     }
+    let own = engine.plan.namedObjects.map { "'\($0.text)'" }
+    let choices = [own.isEmpty ? nil : "Its steps name \(own.listed).", rule].compactMap(\.self)
     throw .lacks(
-      "object named '\(name)'. \(rule ?? "Its clients use no objects.")"
+      "object named '\(name)'. "
+        + (choices.isEmpty ? "Its clients use no objects." : choices.joined(separator: " "))
         + (services.isEmpty ? "" : " You can name a service: \(services.joined(separator: ", "))."))
   }
 }

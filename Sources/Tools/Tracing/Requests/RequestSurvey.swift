@@ -1,5 +1,6 @@
 import FedsimExperiments
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimResults
 import FedsimSimEngine
@@ -16,6 +17,8 @@ final class RequestSurvey {
     let regionCount: Int
     /// Whether only the requests before the first fault or step were considered.
     let isBeforeDisruption: Bool
+    /// Whether it was chosen by its object.
+    let isNamed: Bool
   }
 
   /// The requests of one kind from one region to one cluster.
@@ -44,6 +47,7 @@ final class RequestSurvey {
 
   private let plan: Plan
   private let query: TraceQuery
+  private let wantedKey: KeyID?
   private var populations: [Population] = []
   private var indexes: [[Int]: Int] = [:]
   private var seen: Set<TraceSubject> = []
@@ -52,7 +56,9 @@ final class RequestSurvey {
   /// The time by which all requests that compete for `query.time` have ended.
   private var deadline: SimTime = .distantFuture
 
-  init(_ plan: Plan, _ query: TraceQuery) { (self.plan, self.query) = (plan, query) }
+  init(_ plan: Plan, _ query: TraceQuery, key: KeyID?) {
+    (self.plan, self.query, wantedKey) = (plan, query, key)
+  }
 
   /// The kinds of request that the run has.
   var subjects: [TraceSubject] { TraceSubject.allCases.filter(seen.contains) }
@@ -81,6 +87,7 @@ final class RequestSurvey {
     guard request.isMeasured || query.time != nil else { return }
     seen.insert(subject)
     guard subject == query.subject, region == query.region ?? region,
+      request.key == wantedKey ?? request.key,
       request.cluster.number == query.group ?? request.cluster.number,
       request.due >= query.time ?? .zero, !hasStoppedAtDisruption
     else { return }
@@ -121,6 +128,6 @@ final class RequestSurvey {
     return Choice(
       request: slowest.request, count: query.time == nil ? slowest.population.count : nil,
       regionCount: Set(candidates.map { $0.key[1] }).count,
-      isBeforeDisruption: hasStoppedAtDisruption)
+      isBeforeDisruption: hasStoppedAtDisruption, isNamed: wantedKey != nil)
   }
 }

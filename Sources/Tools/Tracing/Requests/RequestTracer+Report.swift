@@ -90,6 +90,7 @@ extension RequestTracer {
   private var selection: String {
     let place = choice.regionCount > 1 ? " from the slowest region" : ""
     let when = "It began at \(request.due.secondsText) under seed \(log.run.engine.seed)."
+    if choice.isNamed { return when }
     guard let count = choice.count else {
       return "This is the next \(noun)\(place) after the given time. \(when)"
     }

@@ -192,7 +192,10 @@ enum PageStyle {
     .lane .reign { fill: var(--line); stroke: var(--back); }
     .lane .gap { fill: none; stroke: var(--bad); stroke-dasharray: 3 3; }
     .lane .on-fault, .lane .on-step { fill: var(--back); }
-    .lane .on-reign, .lane .beside { fill: var(--ink); }
+    .lane .holds { fill: var(--line); stroke: var(--back); }
+    .lane .stale { fill: var(--bad); opacity: .3; }
+    .lane .unavailable { fill: none; stroke: var(--soft); stroke-dasharray: 3 3; }
+    .lane :is(.on-reign, .on-holds, .on-stale, .on-unavailable, .beside) { fill: var(--ink); }
     @container (max-width: 780px) { .wide { display: none; } }
 
     @media (max-width: 760px) {

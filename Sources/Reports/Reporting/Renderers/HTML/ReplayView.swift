@@ -18,6 +18,9 @@ package struct ReplayView {
       case fault, step, warmup
       case leader = "reign"
       case noLeader = "gap"
+      /// What a place holds of a named object.
+      case value = "holds"
+      case stale, unavailable
     }
 
     var from: Double

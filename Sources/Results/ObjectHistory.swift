@@ -1,0 +1,105 @@
+/// What a step does with a named object.
+public enum ObjectAction: String, CaseIterable, Sendable {
+  case put, get, delete
+}
+
+/// What the stores held of one named object during a run, and what its steps' requests met.
+public struct ObjectHistory: Equatable, Sendable {
+  /// The word that stands for the value of an object that does not exist.
+  public static let absent: String = "absent"
+  /// The text between the values of concurrent versions, which the rule `keepBoth` shows together.
+  public static let siblingSeparator: String = " + "
+
+  /// The state of a place with regard to the object.
+  public enum Condition: String, CaseIterable, Sendable {
+    /// It holds the newest value that has been committed anywhere.
+    case current
+    /// A cluster holds an outdated value, which its reads return.
+    case stale
+    /// A member has not applied the newest value yet, so its linearizable reads wait.
+    case behind
+    /// The federation does not copy the object to this cluster, or the hub has not placed it here.
+    case notShared, notPlaced
+    case noLeader, noQuorum, down
+    /// A partition separates the client from the place. Only requests have this condition.
+    case unreachable
+    /// The strip has changed too often, and is not recorded any further.
+    case notRecorded
+  }
+
+  /// The time from one change of a place until the next.
+  public struct Period: Equatable, Sendable {
+    /// The start in nanoseconds.
+    public var start: Int64
+    /// The value that the place holds; nil if the object is absent.
+    public var value: String?
+    public var condition: Condition
+
+    public init(start: Int64, value: String?, condition: Condition) {
+      (self.start, self.value, self.condition) = (start, value, condition)
+    }
+  }
+
+  /// The history of a place, which is a cluster or the members that a cluster has in one region.
+  public struct Strip: Equatable, Sendable {
+    public var place: String
+    /// Why the place is shown, such as "owner" or "typical"; empty if there is no special reason.
+    public var role: String = ""
+    /// The periods in ascending order. The first starts at 0.
+    public var periods: [Period] = []
+
+    public init(place: String) { self.place = place }
+  }
+
+  /// The request of one step.
+  public struct Request: Equatable, Sendable {
+    /// The index of the step in the scenario.
+    public var step: Int
+    public var action: ObjectAction
+    /// The region or cluster that the step names.
+    public var origin: String
+    /// The value that a put writes or a get has returned; otherwise nil, as for an absent object.
+    public var value: String?
+    /// The place to which it was sent, and the condition that it met there.
+    public var place: String = ""
+    public var condition: Condition = .current
+    /// The times in nanoseconds; nil if the step has not begun, or if the request has not ended.
+    public var sent: Int64?
+    public var ended: Int64?
+    /// The error that the client got; nil if it got none.
+    public var error: String?
+    /// The value that wins if a put has lost a conflict, which is `absent` for a deletion.
+    public var lostTo: String?
+
+    public init(step: Int, action: ObjectAction, origin: String, value: String?) {
+      (self.step, self.action, self.origin, self.value) = (step, action, origin, value)
+    }
+
+    public var isAnswered: Bool { ended != nil && error == nil }
+    /// The value that a get has returned, or `absent`; nil if there was no answer.
+    public var answer: String? { isAnswered ? value ?? ObjectHistory.absent : nil }
+  }
+
+  public var name: String
+  public var strips: [Strip] = []
+  /// The number of all places, of which `strips` has only some if they are many.
+  public var placeCount: Int = 0
+  /// The requests in the order of their steps.
+  public var requests: [Request] = []
+
+  public init(name: String) { self.name = name }
+}
+
+extension ObjectHistory.Strip {
+  /// Returns each period with the time at which it ends, in a run that ends at `end`.
+  public func spans(until end: Int64) -> [(period: ObjectHistory.Period, end: Int64)] {
+    Array(zip(periods, periods.dropFirst().map(\.start) + [end]))
+  }
+}
+
+extension SeedResult {
+  /// Returns the request of the step with the index `step`; nil if that step makes none.
+  public func request(ofStep step: Int) -> ObjectHistory.Request? {
+    objects.lazy.flatMap(\.requests).first { $0.step == step }
+  }
+}

@@ -1,0 +1,127 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// The clients of the steps `put`, `get` and `delete`. Each step is one ordinary operation, which
+/// is never repeated. This kind also tells the observers when the stores may have changed.
+struct ObjectRequests: ClientKind {
+  enum Event: EventPayload {
+    /// The clusters look again at the updates whose timestamps were too far ahead of their clocks.
+    case deferredUpdatesDue
+
+    var digestCode: UInt8 { 120 }
+  }
+
+  /// The interval at which they do that (assumed).
+  private static let deferralInterval: SimDuration = .milliseconds(100)
+
+  /// The numbers of the named objects under a conflict rule; empty without one.
+  private let sharedObjects: [Int]
+  private var isRetryScheduled: Bool = false
+
+  /// The event that ends the step of each operation in flight. Never iterated.
+  private var endings: [OperationID: OperatorEvent] = [:]
+
+  static func isUsed(by load: LoadPlan) -> Bool { load.isClientOfSteps }
+
+  init(_ context: inout ClientContext) {
+    let keys = context.engine.keys
+    let named = context.federation?.shared == nil ? [] : context.engine.plan.namedObjects
+    sharedObjects = named.compactMap(keys.namedKey).compactMap(keys.sharedObjectNumber)
+  }
+
+  mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  { true }
+
+  mutating func handle(_ event: Event, _ context: inout ClientContext) {
+    let now = context.now
+    for object in sharedObjects {
+      context.federation?.shared?.acceptDeferredUpdates(of: object, now: now)
+    }
+    context.emit(.namedObjects(.deferredUpdatesRetried))
+    isRetryScheduled = false
+    scheduleRetryIfNeeded(&context)
+  }
+
+  private mutating func scheduleRetryIfNeeded(_ context: inout ClientContext) {
+    for object in sharedObjects
+    where !isRetryScheduled && context.federation?.shared?.hasDeferredUpdates(of: object) == true {
+      isRetryScheduled = true
+      context.engine.schedule(
+        Event.deferredUpdatesDue, at: context.now + Self.deferralInterval, .control,
+        actor: context.engine.operatorActor)
+    }
+  }
+
+  mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
+    switch change {
+    case .requestDue(let step, let token): send(step, token: token, &context)
+    case .memberResponded(let member), .memberCrashed(let member, _):
+      context.emit(.namedObjects(.memberChanged(member)))
+      scheduleRetryIfNeeded(&context)
+    case .faultChanged, .regionChanged: context.emit(.namedObjects(.faultChanged))
+    case .clusterRebuilt(let cluster, _): context.emit(.namedObjects(.clusterRebuilt(cluster)))
+    default: break
+    }
+  }
+
+  private mutating func send(_ step: Int, token: UInt32, _ context: inout ClientContext) {
+    let plan = context.engine.plan
+    guard let request = plan.steps[step].request,
+      let load = plan.loads.firstIndex(of: request.client).map(LoadIndex.init),
+      let object = context.engine.keys.namedKey(request.object)
+    else { preconditionFailure("a step's request has no client or no object") }
+    let kind: LoadPlan.Operation =
+      switch request.action {
+      case .put: .put
+      case .get: .linearizableGet
+      case .delete: .delete
+      }
+    let key = context.engine.keys.key(object, writtenIn: ClusterID(request.group))
+    let value = Value(
+      identity: StepVersion.identity(ofStep: step),
+      sizeInBytes: request.object.kind.defaultPayloadBytes)
+    let operation = context.begin(kind, of: load, key: key, value: value, owner: id)
+    endings[operation] = .step(step, token: token)
+    context.send(operation, to: member(for: load, context))
+    context.emit(.namedObjects(.requestSent(step: step, operation)))
+  }
+
+  /// Returns the nearest voter that accepts a connection, as a new client would find it, or the
+  /// nearest member if none does.
+  private func member(for load: LoadIndex, _ context: ClientContext) -> MemberIndex {
+    let members = context.loads[load].endpoints.members
+    return members.first {
+      context.canConnect(load, to: $0) && !context.engine.members[$0].node.isLearner
+    } ?? members[0]
+  }
+
+  mutating func intercept(
+    _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
+  ) -> Bool {
+    // Where all clusters write, a deletion is a version that defeats concurrent ones. Deleting an
+    // object that the cluster does not show must not do that, so it changes nothing, as in etcd.
+    guard case .admitted(let member) = stage, context.operations[id].kind == .delete,
+      let object = context.engine.keys.sharedObjectNumber(of: context.operations[id].key),
+      context.federation?.shared?.visibleUpdates(of: object, in: context.engine.cluster(of: member))
+        .isEmpty == true
+    else { return false }
+    context.propose(.txn(TxnRequest(success: [])), for: id, at: member)
+    return true
+  }
+
+  mutating func complete(
+    _ id: OperationID, _ operation: Operation, _ outcome: OperationOutcome,
+    _ context: inout ClientContext
+  ) {
+    context.engine.schedule(
+      endings.take(id), at: context.now, .control, actor: context.engine.operatorActor)
+  }
+}
