@@ -110,7 +110,7 @@ final class StepTests: XCTestCase {
       ),
     ]
     for row in rows { XCTAssertEqual(try kind(row.keys), row.expected, row.keys, line: row.line) }
-    let elsewhere = /(drain|uncordon)Cluster|changePlacement|Deployment/
+    let elsewhere = /(drain|uncordon)Cluster|changePlacement|Deployment|^(put|get|delete)$/
     let kinds = ScenarioSchema.step.variants?.cases.count { !$0.value.contains(elsewhere) }
     XCTAssertEqual(rows.count - 2, kinds)
   }
