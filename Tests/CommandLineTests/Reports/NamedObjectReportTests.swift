@@ -81,7 +81,9 @@ final class NamedObjectReportTests: XCTestCase {
         output("trace", file, "--object", "flags"), has: #"Version "green" of ConfigMap flags"#,
         "by the partition", "'--at 27s' for its deletion")
       assert(
-        output("trace", file, "--object", "flags", "--at", "27s"), has: "deletion is committed")
+        output("trace", file, "--object", "flags", "--at", "27s"),
+        has: "The deletion of ConfigMap flags",
+        "the deletion enters the Raft log", "deletion is committed")
       try write(scenario(stretched), to: file)
       assert(
         output("trace", file, "--object", "flags", "--at", "27s"),
@@ -106,7 +108,7 @@ final class NamedObjectReportTests: XCTestCase {
       try write(text, to: file)
       assert(
         output("trace", file, "--from", "eu-west-1"), has: #"Version "copied""#,
-        "'--at 9s' for failed and '--at 20s' for its deletion")
+        #"'--at 9s' for "failed" and '--at 20s' for its deletion"#)
       assert(output("trace", file, "--at", "9s"), has: "It is the put of failed into x.")
       assert(output("trace", file, "--at", "20s"), has: "It is the deletion of x.")
     }
@@ -124,6 +126,6 @@ final class NamedObjectReportTests: XCTestCase {
 
   func testTheLagOfAMissedDeletionIsBlamedOnTheMirror() {
     let text = output("run", Repository.root.path + "/scenarios/objects/missed-deletion.json")
-    assert(text, has: "although it was deleted at 30 s", "and so misses deletions")
+    assert(text, has: "although the object was deleted at 30 s", "and so misses deletions")
   }
 }

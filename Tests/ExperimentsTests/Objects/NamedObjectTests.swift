@@ -90,6 +90,19 @@ final class NamedObjectTests: XCTestCase {
     XCTAssertTrue(result.records(of: .stepsFailed).isEmpty)
   }
 
+  func testAResponseThatIsMerelyLateIsNotBlamedOnAPartition() throws {
+    let result = try run(
+      "",
+      steps: [
+        "at: 4s, do: put, object: x, from: us-east-1",
+        "at: 6s, do: get, object: x, from: eu-west-1, timeout: 50ms",
+      ], members: "members: { us-east-1: 3 }")
+    let read = result.objects[0].requests[1]
+    XCTAssertEqual(read.error, "context deadline exceeded")
+    XCTAssertEqual(read.condition, .current)
+    XCTAssertNil(read.value)
+  }
+
   func testOfManyClustersTheOwnerTheFirstATypicalOneAndTheLastAreKept() throws {
     let result = try run(
       "federation: { strategy: peerWatch }",

@@ -66,7 +66,8 @@ extension ObjectRun {
     case .notPlaced: return "\(found), because the hub has not placed it in \(place)"
     default:
       let expected = expectations.compactMap(\.rule.answer).first { $0.step == request.step }
-      return "\(found), which is up to date, but \(expected?.value ?? "") was expected"
+      return "\(found), which is up to date when it is answered at "
+        + "\((request.ended ?? 0).instantText), but \(expected?.value ?? "") was expected"
     }
   }
 
@@ -88,7 +89,8 @@ extension ObjectRun {
     let winners = earlier.filter { $0.action != .get && $0.isAnswered && $0.lostTo == nil }
     let writes = winners.filter { $0.value != read.value }
     guard let write = writes.last, let time = write.sent else { return "the object has changed" }
-    return (write.value.map { "\($0) was put" } ?? "it was deleted") + " at \(time.instantText)"
+    return (write.value.map { "\($0) was put" } ?? "the object was deleted")
+      + " at \(time.instantText)"
   }
 
   private func defeat(of put: Request, on object: String) -> String {

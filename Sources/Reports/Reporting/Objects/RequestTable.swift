@@ -25,17 +25,20 @@ struct RequestTable {
         let text = source.text(of: request, on: namesObjects ? object : nil)
         let repetition = counts[text, default: 0]
         counts[text] = repetition + 1
-        var index = rows.firstIndex { $0.text == text && $0.repetition == repetition }
-        if index == nil {
-          index = rows.lastIndex { $0.sent ?? .max <= request.sent ?? .max }.map { $0 + 1 } ?? 0
-          let empty = [ObjectHistory.Request?](repeating: nil, count: runs.count)
-          rows.insert(
-            Row(text: text, repetition: repetition, sent: request.sent, requests: empty),
-            at: index ?? 0)
-        }
-        rows[index ?? 0].requests[column] = request
+        let known = rows.firstIndex { $0.text == text && $0.repetition == repetition }
+        let index = known ?? insertRow(text, repetition: repetition, sent: request.sent)
+        rows[index].requests[column] = request
       }
     }
+  }
+
+  /// Inserts an empty row after those that were sent no later, and returns its index.
+  private mutating func insertRow(_ text: String, repetition: Int, sent: Int64?) -> Int {
+    let previous = rows.lastIndex { $0.sent ?? .max <= sent ?? .max }
+    let index = previous.map { $0 + 1 } ?? 0
+    let empty = [ObjectHistory.Request?](repeating: nil, count: runs.count)
+    rows.insert(Row(text: text, repetition: repetition, sent: sent, requests: empty), at: index)
+    return index
   }
 
   var count: Int { rows.count }

@@ -172,10 +172,10 @@ struct NamedObjectObserver: Sendable {
     if failure == nil {
       precondition(ended.isServed || request.action != .get, "a read has ended without an answer")
       if request.action != .get { request.condition = .current }
-    } else if ended.isServed {
-      (request.value, request.condition) = (nil, .unreachable)
-    } else if request.condition == .current {
-      request.condition = outages[ended.place] ?? .current
+    } else {
+      // The client has not seen what a member may have read for it.
+      if ended.isServed { (request.value, request.condition) = (nil, .current) }
+      if request.condition == .current { request.condition = outages[ended.place] ?? .current }
     }
     requests[ended.step] = request
   }

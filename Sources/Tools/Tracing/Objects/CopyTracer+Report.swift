@@ -21,9 +21,10 @@ extension CopyTracer {
       on: .object, in: source, lanes: lanes(for: arrivals, story),
       steps: steps(to: arrivals.shown.map(\.cluster), story),
       from: write?.proposedAt ?? dueAt)
+    let isNamed = run.engine.keys.namedObject(of: key) != nil
     let opening = write.map { write in
-      let content = write.isDeletion ? ", its deletion," : ""
-      return "Version \(versionName) of \(run.title(of: key))\(content) is committed in "
+      let content = write.isDeletion && !isNamed ? ", its deletion," : ""
+      return "\(versionText.capitalizedFirst) of \(run.title(of: key))\(content) is committed in "
         + "\(plan.shortName(of: source)) within \((dueAt - write.proposedAt).plainText)."
     }
     let defeat = defeat(plan)
@@ -86,7 +87,7 @@ extension CopyTracer {
     if let write {
       let content = write.endpoints.map { ", with \(counted($0, "endpoint"))" } ?? ""
       steps.append(
-        .init("propose", "version \(versionName) enters the Raft log", home, at: write.proposedAt))
+        .init("propose", "\(versionText) enters the Raft log", home, at: write.proposedAt))
       steps.append(
         .init("commit", "committed\(content)", home, since: write.proposedAt, at: dueAt).asAwaited)
     }

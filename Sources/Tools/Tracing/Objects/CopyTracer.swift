@@ -46,8 +46,8 @@ final class CopyTracer {
   /// The write; nil if a hub has moved an older version to another cluster.
   private(set) var write: ObjectEvent.Write?
   private(set) var version: Int = 0
-  /// Its number, or the value that a step has given it.
-  private(set) var versionName: String = "0"
+  /// Its name in a sentence.
+  private(set) var versionText: String = "version 0"
   private(set) var scheduledAt: SimTime?
   private(set) var routes: [Route]
   private(set) var hasConverged: Bool = false
@@ -94,7 +94,7 @@ final class CopyTracer {
     let own = book.record(event, in: cluster, at: now)
     if case .written(let new) = event, cluster == source, write == nil, now <= dueAt ?? now {
       (version, write) = (book.count, now == dueAt ? new : nil)
-      versionName = own?.name ?? "\(version)"
+      versionText = own?.text ?? "version \(version)"
     }
     guard let dueAt, dueAt <= now, !hasConverged else { return }
     let number = own?.number ?? 0

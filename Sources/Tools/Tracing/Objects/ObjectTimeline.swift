@@ -92,13 +92,14 @@ final class ObjectTimeline {
     -> String?
   {
     let (name, region) = (plan.shortName(of:), plan.shortName(ofRegion:))
+    let isNamed = run.engine.keys.namedObject(of: keys[0]) != nil
     if case .lookup(let omits) = event {
       guard omitting.contains(cluster) != omits else { return nil }
       omitting.formSymmetricDifference([cluster])
     }
     return switch event {
     case .written(let write) where write.isDeletion:
-      "the object is deleted (version \(book.count))"
+      "the object is deleted" + (isNamed ? "" : " (\(version))")
     case .written(let write):
       "\(version) is written "
         + "(\(write.endpoints.map { counted($0, "endpoint") } ?? "\(write.bytes) bytes"))"

@@ -102,6 +102,7 @@ extension Tracer {
     if all.contains(where: { $0.sent.option == option && $0.request != write.request }) {
       option += " --from \(plan.shortName(ofRegion: write.request.region))"
     }
-    return "'\(option)' for \(write.request.value ?? "its deletion")"
+    let content = write.request.value.map { "\"\($0)\"" } ?? "its deletion"
+    return "'\(option)' for \(content)"
   }
 }

@@ -13,10 +13,9 @@ struct VersionBook {
     let number: Int
     let writer: ClusterID
     let isDeletion: Bool
-    /// The value that a step has given it, in quotes, or else its number.
-    let name: String
-
-    var text: String { "version \(name)" }
+    /// Its name in a sentence, such as "version 3". The versions of a named object have their
+    /// steps' values instead of numbers, and its deletion is "the deletion".
+    let text: String
   }
 
   /// What a conflict rule does with a version that it does not show when it arrives.
@@ -51,9 +50,10 @@ struct VersionBook {
       hasConverged = false
       count += 1
       let step = steps.isEmpty ? nil : write.identity.map { steps[StepVersion.step(of: $0)] }
-      let name = step?.request?.value.map { "\"\($0)\"" } ?? "\(count)"
+      let label = step?.request?.value.map { "\"\($0)\"" } ?? "\(count)"
+      let text = write.isDeletion && !steps.isEmpty ? "the deletion" : "version \(label)"
       byTime[now] = Version(
-        number: count, writer: cluster, isDeletion: write.isDeletion, name: name)
+        number: count, writer: cluster, isDeletion: write.isDeletion, text: text)
       byIdentity[write.identity] = byTime[now]
       return byTime[now]
     case .sent(let identity, _, _, _), .ordered(_, let identity): return byIdentity[identity]
