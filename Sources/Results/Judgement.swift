@@ -2,7 +2,8 @@
 public struct Judgement: Sendable, Equatable {
   public enum Verdict: String, CaseIterable, Sendable {
     case met, failed
-    /// No data, too few samples or an interrupted run: never a pass.
+    /// The run has no data or too few samples, was interrupted, or ended while the value was still
+    /// growing. This is never a pass.
     case undecided
     /// A rule against another scenario that is not at hand.
     case notJudged

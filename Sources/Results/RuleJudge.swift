@@ -6,6 +6,9 @@ struct Vote {
   var seed: UInt64
   var value: Int64?
   var reason = ""
+  /// The value that it could still reach, because the run ended before something that it measures;
+  /// nil if it is final.
+  var worstCase: Int64?
 }
 
 /// Judges one rule of one outcome.
@@ -82,6 +85,10 @@ struct RuleJudge {
     where metric.isLossOfData && votes[index].value == nil && run.number(.lossUnknown) ?? 0 > 0 {
       votes[index].reason = "the loss is unknown, because nothing replaces the lost primary"
     }
+    for (index, run) in outcome.runs.enumerated() where votes[index].value != nil {
+      votes[index].worstCase = run.worstCase(
+        of: metric, statistic, filter: rule.filter, window: rule.window)
+    }
     if let name = rule.versus {
       guard let other = others.first(where: { $0.name == name }) else {
         item.verdict = .notJudged
@@ -120,8 +127,10 @@ struct RuleJudge {
           ? Vote(seed: vote.seed, value: 1_000_000)
           : Vote(seed: vote.seed, reason: "cannot divide by \(name), whose value is 0")
       }
-      let ratio = (Int128(a) * 1_000_000 + Int128(b) / 2) / Int128(b)
-      return Vote(seed: vote.seed, value: Int64(clamping: ratio))
+      func ratio(_ value: Int64) -> Int64 {
+        Int64(clamping: (Int128(value) * 1_000_000 + Int128(b) / 2) / Int128(b))
+      }
+      return Vote(seed: vote.seed, value: ratio(a), worstCase: vote.worstCase.map(ratio))
     }
   }
 
@@ -130,11 +139,12 @@ struct RuleJudge {
     guard let b = theirs.value else {
       return Vote(seed: mine.seed, reason: "the reference metric: \(theirs.reason)")
     }
-    return Vote(seed: mine.seed, value: a - b)
+    return Vote(seed: mine.seed, value: a - b, worstCase: mine.worstCase.map { $0 &- b })
   }
 
-  private func decide(_ votes: [Vote], into item: inout Judgement.Item) {
+  private func decide(_ measured: [Vote], into item: inout Judgement.Item) {
     let rule = item.rule
+    let votes = measured.map { $0.withdrawnIfItCouldExceed(rule) }
     var values: [Int64] = []
     for vote in votes {
       guard let value = vote.value else {
@@ -158,7 +168,22 @@ struct RuleJudge {
     item.verdict = rule.hold.verdict(rule, best, seeds: votes.count)
     if item.verdict == .undecided {
       item.reason = undecided ?? "the scenarios have no seed in common"
+      let lowerBounds = zip(measured, votes).filter { $1.value == nil }.compactMap(\.0.value)
+      item.actual = lowerBounds.max() ?? item.actual
     }
+  }
+}
+
+extension Vote {
+  /// Returns a vote without a value if this one meets an upper limit only because the run ended.
+  fileprivate func withdrawnIfItCouldExceed(_ rule: ExpectRule) -> Vote {
+    guard rule.comparison.isUpperLimit, let value, let worstCase,
+      rule.comparison.holds(value, rule.limit), !rule.comparison.holds(worstCase, rule.limit)
+    else { return self }
+    return Vote(
+      seed: seed,
+      reason: "it was still growing when the run ended; use a longer duration, or a fault that ends"
+    )
   }
 }
 

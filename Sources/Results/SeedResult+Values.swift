@@ -24,7 +24,7 @@ extension SeedResult {
   /// A run may hold the same samples at several finenesses (everything, by region, by region and
   /// load); each is complete, so only the coarsest that can answer is used and nothing counts
   /// twice.
-  func records(
+  package func records(
     _ metric: Metric, filter: Labels, window: ExpectRule.Window?, phase: RunPhase? = nil
   ) -> [MetricRecord] {
     // A run without faults is normal throughout.

@@ -34,6 +34,9 @@ public struct SeedResult: Sendable {
   public var disturbances: [ExpectRule.Window] = []
   /// When clients were down; empty in results before 0.6.
   package var downtimes: [Downtime] = []
+  /// The measurements that the end of the run has cut short, so that they are lower bounds. A
+  /// distribution has only those samples. Results before 0.7 have none.
+  public var cutShort: [MetricRecord] = []
   /// The objects that steps name, in the order of their first steps.
   public var objects: [ObjectHistory] = []
 

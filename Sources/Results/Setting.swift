@@ -121,6 +121,8 @@ package enum Setting: String, CaseIterable, Sendable {
   case isManaged = "kubernetes.managed"
   case hostedNear = "gitops.hostedNear"
   case connectionsEndAt = "load.connection.endsAt"
+  case hasRandomLeader = "groups.leader.isRandom"
+  case loadPeriod = "load.*.period"
   case tooFewConnections = "load.connectionCount.tooFew"
 
   /// Returns the path for the service, load or step `owner`. Without one, it applies to all.

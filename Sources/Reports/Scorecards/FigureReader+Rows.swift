@@ -1,5 +1,4 @@
 import FedsimResults
-import FedsimStatistics
 
 // The definition of each row in terms of metrics.
 extension FigureReader {
@@ -7,12 +6,12 @@ extension FigureReader {
   var isDisturbed: Bool { outcome.runs.contains { !$0.disturbances.isEmpty } }
 
   /// Returns `part` as parts per million of `whole`, and at least 1 if `part` is not zero.
-  private func share(_ part: Int64, of whole: Int128) -> Int64? {
+  func share(_ part: Int64, of whole: Int128) -> Int64? {
     whole > 0 ? max(min(part, 1), Int64(clamping: Int128(part) * 1_000_000 / whole)) : nil
   }
 
   /// Returns the age up to which a change or event with this usual delay is merely in flight.
-  private func usualAge(_ delay: ScoreFigure?) -> Int64 { min(delay?.value ?? 0, .max / 3) * 3 }
+  func usualAge(_ delay: ScoreFigure?) -> Int64 { min(delay?.value ?? 0, .max / 3) * 3 }
 
   /// Returns the share of the requests that failed in the worst region, in the fault or in the
   /// whole run. The requests to the `lost` clusters are left out.
@@ -35,57 +34,21 @@ extension FigureReader {
     }
   }
 
-  /// Returns a latency. The requests of one region to several clusters are not mixed.
-  private func slowestCluster(
-    _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels
-  ) -> ScoreFigure? {
-    if let figure = unanswered(metric, statistic, phase, filter) { return figure }
-    let isApart =
-      metric == .apiWrite || metric == .apiRead || !isKubernetes && !outcome.hasFederation
-    let clusters = isApart ? outcome.labelValues(.cluster, of: metric) : []
-    guard clusters.count > 1 else { return latency(metric, statistic, phase, filter) }
-    return worstRegion(of: metric, filter) { filter in
-      clusters.map {
-        percentile(metric, statistic, phase, Labels(filter.pairs + [.init(.cluster, $0)]))
-      }.reduce(nil, ScoreFigure.worse)
+  func readLatencies(into card: inout Scorecard) {
+    for quantity in ScoreQuantity.allCases where quantity != .staleReads {
+      PeriodReader(quantity, self)?.read(into: &card)
     }
+    guard !isKubernetes else { return }
+    card[.watchLongest] = longest(.watchDelay, by: .to, usualAge: usualAge(card[.watchMedian]))
   }
 
-  func readLatencies(into card: inout Scorecard) {
-    // With Kubernetes, the requests to etcd are those of API servers and not those of people.
-    let write =
-      isKubernetes
-      ? (Metric.apiWrite, Scorecard.apiWrites) : (.writeLatency, .none)
-    let read =
-      isKubernetes ? (Metric.apiRead, Labels([.init(.operation, "get")])) : (.readLatency, .none)
-    let call = (Metric.callLatency, Labels.none)
-    var normal: [(ScoreRow, (Metric, Labels), Statistic)] = [
-      (.callMedian, call, .p50), (.callTail, call, .p99), (.readMedian, read, .p50),
-      (.writeMedian, write, .p50), (.writeTail, write, .p99),
-      (.lookupMedian, (.resolveLatency, .none), .p50),
-    ]
-    if !isKubernetes {
-      normal += [
-        (.serializableReadMedian, (.staleReadLatency, .none), .p50),
-        (.updateMedian, (.updateLatency, .none), .p50),
-        (.keepAliveMedian, (.keepAliveLatency, .none), .p50),
-      ]
-      card[.watchMedian] =
-        latency(.watchDelay, .p50, .normal, by: .to) ?? latency(.watchDelay, .p50, nil, by: .to)
-      card[.watchLongest] = longest(.watchDelay, by: .to, usualAge: usualAge(card[.watchMedian]))
+  /// The longest catch-up of a member, which is a lower bound if the member is still behind.
+  private var catchUp: ScoreFigure? {
+    worstRegion(of: .catchUp) { filter in
+      var figure = worstSeed(.catchUp, filter)
+      figure?.markUnfinished(by: outcome.runs.map { $0.unfinished(.catchUp, filter) })
+      return figure
     }
-    for (row, (metric, filter), statistic) in normal {
-      card[row] = slowestCluster(metric, statistic, .normal, filter)
-    }
-    guard isDisturbed else { return }
-    let inFault: [(ScoreRow, (Metric, Labels), Statistic)] = [
-      (.callTailInFault, call, .p99), (.readTailInFault, read, .p99),
-      (.writeMedianInFault, write, .p50), (.writeTailInFault, write, .p99),
-    ]
-    for (row, (metric, filter), statistic) in inFault {
-      card[row] = slowestCluster(metric, statistic, .fault, filter)
-    }
-    card[.writeMedianAfter] = slowestCluster(write.0, .p50, .after, write.1)
   }
 
   func readFailures(into card: inout Scorecard) {
@@ -100,6 +63,7 @@ extension FigureReader {
     card[.callsFailedInOutage] = shareOfFailedCalls(in: card.callOutages)
     card[.leasesLost] = total(.leasesLost)
     card[.stepsFailed] = total(.stepsFailed)
+    card[.catchUp] = catchUp
     card[.deployBlocked] = total(.deployBlocked)
     let lost = card.lostClusters
     card[.deployPartlyBlocked] =
@@ -126,6 +90,7 @@ extension FigureReader {
       }
     }
     guard card[.requestsFailed] != nil else { return }
+    card[.requestsPending] = failedShare(.operationsPending, of: .operationsOffered, in: nil)
     if card[.callsFailed] == nil {
       card[.requestsFailedInFault] = failedShare(
         .operationsFailed, of: .operationsOffered, in: .fault)
@@ -230,47 +195,6 @@ extension FigureReader {
         .aftermath, Labels.none.with(kind: FaultImpact.lostRun.rawValue))
     }
   }
-
-  /// The application's lost writes. They are unknown if they are so in any seed.
-  private var dataLoss: ScoreFigure? {
-    guard var unknown = total(.lossUnknown), unknown.value != 0 else {
-      return total(.dataLoss)
-    }
-    unknown.value = nil
-    unknown.metric = .dataLoss
-    unknown.bySeed = outcome.runs.map { $0.number(.dataLoss) }
-    return unknown
-  }
-
-  func readReplication(into card: inout Scorecard) {
-    for (row, statistic) in [(ScoreRow.lagMedian, Statistic.p50), (.lagTail, .p99)] {
-      card[row] = latency(.syncLag, statistic, .normal, by: .to)
-    }
-    card[.lagLongest] = longest(.syncLag, by: .to, usualAge: usualAge(card[.lagTail]))
-    card[.drift] = longest(.drift)
-    guard region == nil else { return }
-    card[.lostWrites] = total(.lostWrites) ?? total(.changesLost)
-    card[.dataLossWindow] = total(.lostSpan)
-    card[.lostUpdates] = total(.lostUpdates)
-    card[.dataLoss] = dataLoss
-    card[.traffic] = computed(.wanBytes) { run in
-      let time = run.normalTime(in: outcome)
-      let bytes = run.normalRecords(of: .wanBytes).reduce(Int128(0)) {
-        $0 + Int128($1.value.scalar ?? 0)
-      }
-      return time > 0 && run.number(.wanBytes) != nil
-        ? Int64(clamping: Int128(Int64(clamping: bytes)) * 1_000_000_000 / time) : nil
-    }
-    guard !isKubernetes else { return }
-    card[.staleReads] = computed(.staleness) { run in
-      // In a federation, only the objects of other regions can be stale.
-      let samples = run.normalRecords(of: .staleness).filter {
-        !outcome.hasFederation || $0.labels[.from] != $0.labels[.to]
-      }.reduce(into: Histogram()) { $0.merge($1.value.histogram ?? Histogram()) }
-      let stale = samples.nonZero.reduce(Int64(0)) { $1.value > 0 ? $0 + $1.count : $0 }
-      return share(stale, of: Int128(samples.count))
-    }
-  }
 }
 
 extension SeedResult {
@@ -282,7 +206,9 @@ extension SeedResult {
 
   /// Returns the records of the traffic or the staleness in normal operation.
   func normalRecords(of metric: Metric) -> [MetricRecord] {
-    records(of: metric, byPhase: separatesNormalOperation).filter { $0.window == nil }
+    records(of: metric, byPhase: separatesNormalOperation).filter {
+      $0.window == nil && $0.phase ?? .normal == .normal
+    }
   }
 
   /// Returns the nanoseconds that `normalRecords` cover.
@@ -310,4 +236,5 @@ extension SeedResult {
 extension Scorecard {
   /// Selects the API writes that stand for all of them, because each is one write to etcd.
   package static let apiWrites: Labels = Labels([.init(.operation, "patch")])
+  static let apiReads: Labels = Labels([.init(.operation, "get")])
 }

@@ -9,38 +9,46 @@ extension FigureReader {
     [DowntimeStage.noQuorum, .unreachable, .pinnedMember].map(\.rawValue)
     + [Blocker.controlPlaneDown, .partition].map(\.rawValue)
 
-  /// Returns a figure without a value if some region's clients are down for half of `phase`, or
-  /// most of their requests fail in a fault. For a p99, a hundredth without a quorum is enough.
+  /// Returns a figure without a value if there are any `unansweredPlaces`.
   func unanswered(_ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels)
     -> ScoreFigure?
   {
-    guard outcome.hasData(metric, filter: filter) else { return nil }
-    let (downtime, operation) = downtimeMetric(for: metric)
-    let lost = lostClusters
-    var places: [Labels] = []
-    for record in outcome.runs.flatMap({ $0.records(of: downtime) })
-    where record.labels[.operation] == operation && !places.contains(record.labels)
-      && record.labels[.region] == region ?? record.labels[.region]
-      && !lost.contains(record.labels[.cluster] ?? "")
-    {
-      places.append(record.labels)
-    }
-    let down = places.filter { place in
+    let down = unansweredPlaces(metric, statistic, phase, filter)
+    guard let first = down.first else { return nil }
+    var figure = ScoreFigure(value: nil, metric: metric)
+    (figure.statistic, figure.phase, figure.isUnanswered) = (statistic, phase, true)
+    figure.filter = Labels(filter.pairs + first.pairs.filter { $0.name == .region })
+    let regions = Set(placesOfDowntime(for: metric).map { $0[.region] })
+    guard regions.count > 1 else { return figure }
+    figure.region = first[.region]
+    figure.isEverywhere = Set(down.map { $0[.region] }) == regions
+    return figure
+  }
+
+  /// Returns the labels of the clients that are down for half of `phase`, or most of whose requests
+  /// fail in a fault. For a p99, a hundredth of the time without a quorum is enough.
+  func unansweredPlaces(
+    _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels
+  ) -> [Labels] {
+    guard metric != .syncLag, metric != .watchDelay else { return [] }
+    return placesOfDowntime(for: metric).filter { place in
       let clients = Labels(filter.pairs + place.pairs.filter { $0.name != .operation })
       return outcome.runs.contains { run in
         isDown(place, for: metric, statistic, in: phase, run)
           || phase == .fault && failsMostly(metric, place, clients, run)
       } && sends(metric, clients)
     }
-    guard let first = down.first else { return nil }
-    var figure = ScoreFigure(value: nil, metric: metric)
-    (figure.statistic, figure.phase, figure.isUnanswered) = (statistic, phase, true)
-    figure.filter = Labels(filter.pairs + first.pairs.filter { $0.name == .region })
-    let regions = Set(places.map { $0[.region] })
-    guard regions.count > 1 else { return figure }
-    figure.region = first[.region]
-    figure.isEverywhere = Set(down.map { $0[.region] }) == regions
-    return figure
+  }
+
+  /// Returns the labels under which the downtime of the requests of `metric` is recorded.
+  private func placesOfDowntime(for metric: Metric) -> [Labels] {
+    let (downtime, operation) = downtimeMetric(for: metric)
+    let lost = lostClusters
+    var seen: Set<Labels> = []
+    return outcome.runs.flatMap { $0.records(of: downtime) }.map(\.labels).filter { labels in
+      labels[.operation] == operation && labels[.region] == region ?? labels[.region]
+        && !lost.contains(labels[.cluster] ?? "") && seen.insert(labels).inserted
+    }
   }
 
   /// Returns the metric of the downtime of the requests whose latency is `metric`, and the value of

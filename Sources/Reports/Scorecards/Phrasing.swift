@@ -5,12 +5,25 @@ package struct PeriodWords: Sendable {
   package let before: String
   package let during: String
   package let after: String
+  private let event: String
+  private let isLasting: Bool
 
   package init(_ outcome: Outcome) {
+    // Service can become steady again although a fault stays in force.
+    isLasting = outcome.faults.contains { $0.start != nil && $0.end == nil }
+    event = outcome.faults.isEmpty ? "the step" : "the fault"
     (before, during, after) =
       outcome.faults.isEmpty
       ? ("before the operator's step", "once the step has begun", "once the step is over")
-      : ("before the fault", "during the fault", "after the fault")
+      : ("before the fault", "during the fault", isLasting ? "later in the run" : "after the fault")
+  }
+
+  /// The words for `period` in a sentence.
+  package subscript(period: RunPhase) -> String { [before, during, after][period.index] }
+
+  /// Returns the shorter words for `period` in a table or a title, such as "in the fault".
+  package func label(of period: RunPhase) -> String {
+    period == .after && isLasting ? after : "\(["before", "in", "after"][period.index]) \(event)"
   }
 }
 
@@ -26,6 +39,10 @@ package struct Phrasing: Sendable {
     package var place: String?
     /// The service, or a noun phrase for the cluster; nil if there is only one.
     package var owner: String?
+    /// The words that set another figure beside this one, such as " instead of 17 ms".
+    package var contrast: String?
+    /// Whether the clause ends with its period, as it does after the name of a design.
+    package var endsWithPeriod: Bool = false
     /// Whether that service has one replica.
     package var isOnlyPod: Bool = false
 
@@ -54,6 +71,10 @@ package struct Phrasing: Sendable {
       (place, worstPlace, origin) = (
         " in \(region)", " in the worst region, \(region)", " sent from \(region)"
       )
+    }
+    if let source = figure.filter[.from], let target = region, !figure.isEverywhere {
+      let prefix = figure.region.map { $0.dropLast(target.count) } ?? ""
+      place = " from \(source.trimmingPrefix(prefix)) to \(target)"
     }
     guard let cluster = figure.filter[.cluster], !outcome.hasData(.nodesTotal) else { return }
     (place, worstPlace) = (

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimStatistics
 
 /// One cell of a scorecard: a number, and the measurement that it is taken from.
 package struct ScoreFigure: Equatable, Sendable {
@@ -24,6 +25,13 @@ package struct ScoreFigure: Equatable, Sendable {
   package internal(set) var isUnanswered: Bool = false
   /// The number for each run; nil for a run without data.
   package var bySeed: [Int64?] = []
+  /// The values that other samples of the same runs could have given; nil unless the figure is a
+  /// percentile or the share of stale reads.
+  var plausible: ClosedRange<Int64>?
+  /// Whether the figure depends on which region happens to win the first election.
+  var hasRandomLeader: Bool = false
+  /// The part of `value` that does no harm, because the cluster that waited was down.
+  var excused: Int64 = 0
   /// The index of a run that ended during the outage; nil if the outage ended in all runs.
   package var unrecoveredRun: Int?
 
@@ -34,6 +42,11 @@ package struct ScoreFigure: Equatable, Sendable {
 
   /// The number by which designs are compared; nil if it has no upper bound.
   package var bound: Int64? { isUnrecovered ? nil : value }
+
+  /// The labels that say whose figure this is, in a form that designs have in common.
+  package var place: Labels {
+    Labels(filter.pairs.filter { $0.name != .cluster && $0.name != .operation })
+  }
 
   /// The difference between the highest and the lowest seed.
   package var spread: Int64 {
@@ -53,6 +66,13 @@ package struct ScoreFigure: Equatable, Sendable {
     if let unrecoveredRun { value = bySeed[unrecoveredRun] }
   }
 
+  /// Takes the figure from the oldest of the records that each run has cut short, if there are any.
+  mutating func markUnfinished(by recordsOfRuns: [[MetricRecord]]) {
+    let ages = recordsOfRuns.map { $0.compactMap(\.value.histogram?.max).max() }
+    guard let oldest = ages.compactMap(\.self).max() else { return }
+    (value, unrecoveredRun) = (oldest, ages.firstIndex(of: oldest))
+  }
+
   /// Returns the worse of two figures, or `one` if they are equal. An outage that has not ended is
   /// worse than any that has.
   package static func worse(_ one: ScoreFigure?, _ other: ScoreFigure?) -> ScoreFigure? {
@@ -67,26 +87,6 @@ struct FigureReader {
   let outcome: Outcome
   /// The only region to consider; nil for the worst one.
   let region: String?
-
-  /// Returns a percentile of the samples of all seeds in the slowest region; nil without samples.
-  func latency(
-    _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase?, _ filter: Labels = .none,
-    by label: LabelName = .region
-  ) -> ScoreFigure? {
-    worstRegion(of: metric, filter, by: label) { percentile(metric, statistic, phase, $0) }
-  }
-
-  /// Returns a percentile of the samples of all seeds that match `filter`; nil without samples.
-  func percentile(_ metric: Metric, _ statistic: Statistic, _ phase: RunPhase?, _ filter: Labels)
-    -> ScoreFigure?
-  {
-    let values = outcome.value(metric, statistic, filter: filter, phase: phase)
-    guard let value = values.merged else { return nil }
-    var figure = ScoreFigure(value: value, metric: metric)
-    (figure.statistic, figure.filter, figure.phase) = (statistic, filter, phase)
-    figure.bySeed = values.perSeed.map(\.value)
-    return figure
-  }
 
   /// Returns a scalar, or the maximum of a distribution, in the worst seed and the worst region.
   /// What is still in flight at the end counts as an outage only if it is older than `usualAge`.
@@ -144,12 +144,19 @@ struct FigureReader {
     let regions = region.map { [$0] } ?? outcome.labelValues(label, of: metric)
     guard !regions.isEmpty else { return figure(filter) }
     let all = regions.compactMap { figure(Labels(filter.pairs + [.init(label, $0)])) }
-    guard var worst = all.reduce(nil, ScoreFigure.worse) else { return nil }
-    guard regions.count > 1, let value = worst.value, value > 0 else { return worst }
+    return Self.worst(of: all, among: regions.count, by: label)
+  }
+
+  /// Returns the highest of the `figures` of single regions, of which there are `count`.
+  static func worst(of figures: [ScoreFigure], among count: Int, by label: LabelName)
+    -> ScoreFigure?
+  {
+    guard var worst = figures.reduce(nil, ScoreFigure.worse) else { return nil }
+    guard count > 1, let value = worst.value, value > 0 else { return worst }
     worst.region = worst.filter[label]
     worst.isEverywhere =
-      all.count == regions.count
-      && all.allSatisfy {
+      figures.count == count
+      && figures.allSatisfy {
         $0.value ?? 0 >= value - value / 20 && $0.isUnrecovered == worst.isUnrecovered
       }
     return worst

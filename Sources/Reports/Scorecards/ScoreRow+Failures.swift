@@ -2,14 +2,19 @@ import FedsimResults
 
 extension ScoreRow {
   /// The rows of failures, in the order of all output.
-  static let failureRows: [ScoreRow] = [
-    .callsFailed, .callDowntime, .callsFailedInOutage, .callTailInFault, .dataLoss, .leasesLost,
-    .requestsFailed, .requestsFailedInFault, .apiDowntime, .regionsDown, .deployBlocked,
-    .deployPartlyBlocked, .stepsFailed, .badVersion, .readTailInFault, .writeMedianInFault,
-    .writeTailInFault, .writeMedianAfter, .watchLongest, .rolloutInFault, .nodesLost,
-    .nodesUnmanaged, .healthyNotReady, .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun,
-    .headroom, .lostWrites, .dataLossWindow, .lostUpdates, .lagLongest, .drift,
-    .clusterFaultDowntime, .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered,
+  static let failureRows: [ScoreRow] =
+    outageRows + derivedRows.filter { $0.measured?.period != .normal } + consequenceRows
+
+  private static let outageRows: [ScoreRow] = [
+    .callsFailed, .callDowntime, .callsFailedInOutage, .dataLoss, .leasesLost, .requestsFailed,
+    .requestsFailedInFault, .requestsPending, .apiDowntime, .regionsDown, .deployBlocked,
+    .deployPartlyBlocked, .stepsFailed, .badVersion,
+  ]
+  private static let consequenceRows: [ScoreRow] = [
+    .watchLongest, .rolloutInFault, .catchUp, .nodesLost, .nodesUnmanaged, .healthyNotReady,
+    .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun, .headroom, .lostWrites,
+    .dataLossWindow, .lostUpdates, .lagLongest, .lagAmongOthers, .drift, .clusterFaultDowntime,
+    .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -31,10 +36,6 @@ extension ScoreRow {
     "share of failed calls during the outage", harm: .aboveZero, main: .callDowntime,
     traits: [.unranked]
   ) { "during the outage, \($0.value) of the users' calls\($0.origin) fail" }
-  package static let callTailInFault: ScoreRow = ScoreRow(
-    "callTailInFault", .nanoseconds, "call, p99", "p99 call latency during the fault",
-    harm: .atLeast(milliseconds: 100, factor: 2), baseline: .callTail, traits: [.unranked]
-  ) { "\($0.periods.during), the p99 latency of successful calls is \($0.value)\($0.place)" }
   package static let dataLoss: ScoreRow = ScoreRow(
     "dataLoss", .nanoseconds, "data loss (RPO)", "data loss", harm: .aboveZero,
     traits: [.alwaysShown, .essential], unbounded: "unknown"
@@ -51,6 +52,11 @@ extension ScoreRow {
     "requestsFailedInFault", .partsPerMillion, "API requests failed in fault",
     "share of failed API requests during the fault", harm: .aboveZero, main: .apiDowntime
   ) { "\($0.periods.during), \($0.value) of the API requests\($0.origin) fail" }
+  package static let requestsPending: ScoreRow = ScoreRow(
+    "requestsPending", .partsPerMillion, "API requests still waiting",
+    "share of the API requests that still wait at the end",
+    harm: Harm { value, _, _ in value > 500_000 }, traits: [.shownIfHarmed, .unranked]
+  ) { "\($0.value) of the API requests\($0.origin) still wait for an answer when the run ends" }
   package static let apiDowntime: ScoreRow = ScoreRow(
     "apiDowntime", .nanoseconds, "API downtime, total", "API downtime", harm: .aboveZero,
     traits: [.alwaysShown]
@@ -94,25 +100,6 @@ extension ScoreRow {
     "share of the application that gets the bad version", harm: .aboveZero,
     unbounded: "no guarantee"
   ) { "the bad version is deployed to \($0.value) of the application" }
-  package static let readTailInFault: ScoreRow = ScoreRow(
-    "readTailInFault", .nanoseconds, "read, p99", "p99 read latency during the fault",
-    harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .readMedian,
-    traits: [.minor, .unranked]
-  ) { "\($0.periods.during), the p99 latency of successful reads is \($0.value)\($0.place)" }
-  package static let writeMedianInFault: ScoreRow = ScoreRow(
-    "writeMedianInFault", .nanoseconds, "write, median", "median write latency during the fault",
-    harm: .atLeast(milliseconds: 10, factor: 4 / 3), baseline: .writeMedian, traits: [.unranked]
-  ) { "\($0.periods.during), the median successful \($0.write) takes \($0.value)\($0.place)" }
-  package static let writeTailInFault: ScoreRow = ScoreRow(
-    "writeTailInFault", .nanoseconds, "write, p99", "p99 write latency during the fault",
-    harm: .atLeast(milliseconds: 100, factor: 2), baseline: .writeTail, main: .writeMedianInFault,
-    traits: [.minor, .unranked]
-  ) { "\($0.periods.during), the p99 latency of successful \($0.write)s is \($0.value)\($0.place)" }
-  package static let writeMedianAfter: ScoreRow = ScoreRow(
-    "writeMedianAfter", .nanoseconds, "write afterward, median",
-    "median write latency after the fault", harm: .atLeast(milliseconds: 10, factor: 4 / 3),
-    baseline: .writeMedian, traits: [.minor, .shownIfHarmed]
-  ) { "\($0.periods.after), the median \($0.write) takes \($0.value)\($0.place)" }
   package static let watchLongest: ScoreRow = ScoreRow(
     "watchLongest", .nanoseconds, "watch delay, longest", "longest watch delay",
     harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .watchMedian,
@@ -123,6 +110,11 @@ extension ScoreRow {
     "longest rollout time during the fault",
     harm: Harm { value, _, _ in value > 60_000_000_000 }, unbounded: "unfinished"
   ) { "\($0.periods.during), a rollout takes \($0.value)" }
+  package static let catchUp: ScoreRow = ScoreRow(
+    "catchUp", .nanoseconds, "member catch-up, longest", "longest catch-up of a member",
+    harm: Harm { value, _, card in value >= 1_000_000_000 && card[.catchUp]?.bound == nil },
+    traits: [.minor, .shownIfHarmed]
+  ) { "an etcd member\($0.place) is behind its cluster for \($0.value)" }
   package static let nodesLost: ScoreRow = ScoreRow(
     "nodesLost", .count, "dead nodes", "number of dead nodes", traits: [.essential, .unranked]
   ) { "\($0.counted("node loses", "nodes lose")) power" }
@@ -175,6 +167,13 @@ extension ScoreRow {
     harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .lagTail,
     traits: [.minor, .shownIfHarmed]
   ) { "the replication lag reaches \($0.value)\($0.place)" }
+  /// The lag between the clusters that are neither down nor cut off, in a run in which some are.
+  package static let lagAmongOthers: ScoreRow = ScoreRow(
+    "lagAmongOthers", .nanoseconds, "replication lag of the others, longest",
+    "longest replication lag between the other clusters",
+    harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .lagTail,
+    traits: [.minor, .shownIfHarmed]
+  ) { "the replication lag\($0.scope.place ?? "") reaches \($0.value)" }
   // Only a plan has these two, from the trials in which one cluster breaks as a whole.
   package static let clusterFaultDowntime: ScoreRow = ScoreRow(
     "clusterFaultDowntime", .nanoseconds, "broken cluster: calls fail",

@@ -1,8 +1,11 @@
+import FedsimResults
+
 /// A row of the scorecard. Lower is better in every row.
 ///
-/// Each row is declared once, in `ScoreRow+Normal` or `ScoreRow+Failures`, and named in the list at
-/// the top of that file. Its weight is in `Scorecard+Severity`. Tables, sentences, JSON and advice
-/// all derive from that declaration.
+/// `ScoreRow+Periods` derives the rows of latencies and stale reads. Every other row is declared
+/// once, in `ScoreRow+Normal` or `ScoreRow+Failures`, and named in the list at the top of that
+/// file; its weight is in `Scorecard+Severity`. Tables, sentences, JSON and advice all use these
+/// rows.
 package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConvertible {
   package enum Unit: String, Sendable {
     case nanoseconds = "ns"
@@ -19,8 +22,7 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
     case alwaysShown, shownIfHarmed
     /// The row belongs in a short report even if it shows no harm.
     case essential
-    /// A lower figure does not make a design better, so no winner is named. This holds for the
-    /// latency of successful requests in a fault, which favors a design whose slow ones fail.
+    /// A lower figure does not make a design better, so no winner is named.
     case unranked
   }
 
@@ -37,6 +39,9 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
     /// The label in a table, and the noun phrase by which designs are compared.
     package let title: String
     package let subject: String
+    /// What a derived row measures; nil for any other.
+    let measured: Measured?
+    /// The harm of a derived row in or after a fault is decided by `PeriodChange` instead.
     let harm: Harm?
     /// The row of normal operation with which this latency is compared.
     let baseline: ScoreRow?
@@ -60,14 +65,16 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
 
   /// Declares a row; `Declaration` describes the parameters.
   init(
-    _ id: String, _ unit: Unit, _ title: String, _ subject: String, harm: Harm? = nil,
+    _ id: String, _ unit: Unit, _ title: String, _ subject: String, measured: Measured? = nil,
+    harm: Harm? = nil,
     baseline: ScoreRow? = nil, main: ScoreRow? = nil, replacement: ScoreRow? = nil,
     traits: [Trait] = [], unbounded: String = "no recovery",
     clause: @escaping @Sendable (Phrasing) -> String
   ) {
     storage = Storage(
       Declaration(
-        id: id, unit: unit, title: title, subject: subject, harm: harm, baseline: baseline,
+        id: id, unit: unit, title: title, subject: subject, measured: measured, harm: harm,
+        baseline: baseline,
         main: main, replacement: replacement, traits: traits, unbounded: unbounded, clause: clause))
   }
 
@@ -82,27 +89,19 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
   package var title: String { declaration.title }
   package var subject: String { declaration.subject }
   package var baseline: ScoreRow? { declaration.baseline }
+  package var measured: Measured? { declaration.measured }
   /// Whether the row describes normal operation.
-  package var isNormal: Bool { Self.normalRows.contains(self) }
+  package var isNormal: Bool {
+    measured.map { $0.period == .normal } ?? Self.normalRows.contains(self)
+  }
+  /// Whether the row has a latency or the stale reads in or after a fault.
+  package var isOfDisturbedPeriod: Bool { measured != nil && !isNormal }
+  /// Whether the row has a replication lag.
+  package var isLag: Bool { (baseline ?? self).measured?.quantity == .lag }
 
   package func has(_ trait: Trait) -> Bool { declaration.traits.contains(trait) }
 
   package static func == (one: ScoreRow, other: ScoreRow) -> Bool { one.storage === other.storage }
-
-  /// Returns the difference from `value` that is too small to matter: a tenth, and at least 1 ms or
-  /// 0.1 percentage points. Costs are exact, so for them it is 2%.
-  package func margin(at value: Int64) -> Int64 {
-    let least: Int64 = unit == .nanoseconds ? 1_000_000 : unit == .partsPerMillion ? 1_000 : 0
-    return max(least, value / (unit == .microdollars ? 50 : 10))
-  }
-
-  /// Returns whether `high` exceeds `low` by more than the margin, and than the `spread` that seeds
-  /// can explain. A nil value has no bound. Comparisons, advice and plans all decide by this.
-  package func isClearlyWorse(_ high: Int64?, than low: Int64?, spread: Int64 = 0) -> Bool {
-    guard let low else { return false }
-    guard let high else { return true }
-    return Int128(high) - Int128(low) > max(margin(at: low), spread)
-  }
 }
 
 extension ScoreRow.Harm {

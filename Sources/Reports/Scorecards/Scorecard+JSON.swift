@@ -4,7 +4,23 @@ import FedsimResults
 extension Scorecard {
   private typealias Cell = (row: ScoreRow, figure: ScoreFigure?)
 
-  /// The JSON form, which lists every row in order. It is written but never read.
+  /// The rows of 0.6, which keep their positions in JSON because programs may rely on them.
+  private static let releasedOrder: [Substring] = """
+    callMedian callTail lookupMedian readMedian serializableReadMedian writeMedian writeTail
+    updateMedian keepAliveMedian watchMedian rollout lagMedian lagTail staleReads traffic cost
+    callsFailed callDowntime callsFailedInOutage callTailInFault dataLoss leasesLost requestsFailed
+    requestsFailedInFault apiDowntime regionsDown deployBlocked deployPartlyBlocked stepsFailed
+    badVersion readTailInFault writeMedianInFault writeTailInFault writeMedianAfter watchLongest
+    rolloutInFault nodesLost nodesUnmanaged healthyNotReady healthyEvicted podsDown podsMissingFor
+    doubleRun headroom lostWrites dataLossWindow lostUpdates lagLongest drift clusterFaultDowntime
+    clusterFaultDeployBlocked strandedWrites regionsNotRecovered
+    """.split(whereSeparator: \.isWhitespace)
+
+  private static let rowsInJSON: [ScoreRow] =
+    releasedOrder.compactMap { id in ScoreRow.allCases.first { $0.rawValue == id } }
+    + ScoreRow.allCases.filter { !releasedOrder.contains($0.rawValue[...]) }
+
+  /// The JSON form, which lists every row. It is written but never read.
   package static var codec: JSONCodec<Scorecard> {
     let status =
       "measured; notSimulated; unbounded, as for a rollout that did not finish; unknown, for a "
@@ -32,7 +48,7 @@ extension Scorecard {
         .computed("worstRegion", text) { $0.figure?.region },
       ]))
     return JSONCodec(schema: cells.schema) { card in
-      cells.encode(ScoreRow.allCases.map { ($0, card[$0]) })
+      cells.encode(rowsInJSON.map { ($0, card[$0]) })
     } decode: { _ in
       preconditionFailure("a scorecard can only be encoded")
     }

@@ -7,22 +7,26 @@ extension ScoreRow {
   ///
   /// The weights are a judgment. They decide only the order in which reports and advice take up the
   /// rows, and which differences are too small to mention.
-  static let weights: [(row: ScoreRow, weight: Double)] = [
+  static let weights: [(row: ScoreRow, weight: Double)] =
+    declaredWeights + derivedWeights(isTail: false) + derivedWeights(isTail: true)
+    + [(.cost, 0.001), (.headroom, 0.01), (.traffic, 0)]
+
+  private static let declaredWeights: [(row: ScoreRow, weight: Double)] = [
     (.callDowntime, 1), (.dataLoss, 2), (.callsFailedInOutage, 0), (.callsFailed, 1),
     (.lostWrites, 10), (.lostUpdates, 10), (.apiDowntime, 0.1), (.leasesLost, 0.5),
     (.podsMissingFor, 0.01), (.deployBlocked, 0.09), (.requestsFailedInFault, 0.1),
-    (.requestsFailed, 0.1), (.stepsFailed, 5), (.badVersion, 50), (.healthyNotReady, 0.3),
-    (.healthyEvicted, 0.3), (.podsDown, 1), (.deployPartlyBlocked, 0.03), (.nodesUnmanaged, 0.05),
-    (.rolloutInFault, 0.005), (.rollout, 0.005), (.writeMedianInFault, 1), (.callTailInFault, 0.1),
-    (.writeTailInFault, 0.02), (.readTailInFault, 0.01), (.writeMedianAfter, 0.5),
-    (.doubleRun, 0.002), (.lagMedian, 0.02), (.lagLongest, 0.002), (.watchMedian, 0.01),
-    (.watchLongest, 0.001), (.drift, 0.001), (.regionsNotRecovered, 4), (.regionsDown, 1),
-    (.dataLossWindow, 0.001),
-    (.callMedian, 20), (.writeMedian, 5), (.updateMedian, 2), (.readMedian, 1),
-    (.serializableReadMedian, 1), (.lookupMedian, 1), (.keepAliveMedian, 1), (.staleReads, 0.1),
-    (.cost, 0.001), (.callTail, 0.1), (.writeTail, 0.02), (.lagTail, 0.001), (.headroom, 0.01),
-    (.traffic, 0),
+    (.requestsFailed, 0.1), (.requestsPending, 10), (.stepsFailed, 5), (.badVersion, 50),
+    (.healthyNotReady, 0.3), (.healthyEvicted, 0.3), (.podsDown, 1), (.deployPartlyBlocked, 0.03),
+    (.nodesUnmanaged, 0.05), (.rolloutInFault, 0.005), (.rollout, 0.005), (.catchUp, 0.0002),
+    (.doubleRun, 0.002), (.lagLongest, 0.002), (.lagAmongOthers, 0.002), (.watchLongest, 0.001),
+    (.drift, 0.001), (.regionsNotRecovered, 4), (.regionsDown, 1), (.dataLossWindow, 0.001),
   ]
+
+  private static func derivedWeights(isTail: Bool) -> [(row: ScoreRow, weight: Double)] {
+    derivedRows.compactMap { row in
+      row.measured.flatMap { $0.isTail == isTail ? (row, $0.weight) : nil }
+    }
+  }
 }
 
 extension Scorecard {
@@ -41,7 +45,7 @@ extension Scorecard {
 
   /// Returns whether `row` shows a harm that had not ended with the run.
   package func isUnended(_ row: ScoreRow) -> Bool {
-    showsHarm(row) && self[row]?.bound == nil
+    showsHarm(row) && stated(row)?.bound == nil
   }
 
   /// Returns `rows` with the highest `severity` first. Equal ones keep their order.
@@ -53,7 +57,7 @@ extension Scorecard {
   /// Returns the weighted figure of `row`; see `ScoreRow.weights`. A second figure of a failure is
   /// never more severe than its main one.
   package func severity(of row: ScoreRow) -> Double {
-    guard let figure = self[row], figure.value != 0, !figure.isUnanswered,
+    guard let figure = stated(row), figure.value != 0, !figure.isUnanswered,
       let weight = ScoreRow.weights.first(where: { $0.row == row })?.weight
     else { return 0 }
     let size = weight * Self.extent(of: figure, in: row.unit)
@@ -63,6 +67,7 @@ extension Scorecard {
       case .callsFailed: size * Double(duration) / 1e9
       case .podsMissingFor:
         size * (self[.podsDown].map { Self.extent(of: $0, in: .partsPerMillion) } ?? 1)
+      case _ where row.isOfDisturbedPeriod: size * importance(ofSlow: figure, in: row)
       // Without Kubernetes, the clients of etcd are the users.
       case .apiDowntime where figure.metric != .apiDowntime: size / weight
       case .requestsFailed, .requestsFailedInFault:
@@ -72,8 +77,29 @@ extension Scorecard {
       case .dataLoss: figure.value == nil ? Self.leastForLostData : max(size, Self.leastForLostData)
       default: size
       }
-    guard let main = row.declaration.main, showsHarm(main) else { return own }
-    return min(own, severity(of: main))
+    return graverRow(than: row).map { min(own, severity(of: $0)) } ?? own
+  }
+
+  /// Returns the harm that comes before that of `row`, because that is only a part or a cause of
+  /// it.
+  private func graverRow(than row: ScoreRow) -> ScoreRow? {
+    let areUsersDown = mainCallOutage?.share ?? 0 > 500_000
+    let candidates: [ScoreRow?] =
+      switch row {
+      case .podsMissingFor: [areUsersDown ? .callDowntime : nil]
+      case _ where row.measured?.quantity == .staleReads: [.lagLongest, .lagAmongOthers]
+      default: [row.declaration.main]
+      }
+    return candidates.compactMap(\.self).first(where: showsHarm)
+  }
+
+  /// Returns the factor by which slow requests count. Their median counts for every ten seconds of
+  /// a fault, up to a minute. The requests of kubectl count a tenth, as its downtime does.
+  private func importance(ofSlow figure: ScoreFigure, in row: ScoreRow) -> Double {
+    guard let measured = row.measured, measured.quantity.isRequest else { return 1 }
+    let isLasting = measured.period == .fault && !measured.isTail
+    let length = isLasting ? min(max(Double(faultDuration) / 10e9, 1), 6) : 1
+    return figure.metric == .apiWrite || figure.metric == .apiRead ? length / 10 : length
   }
 
   /// Whether a rollout is unfinished although every cluster that remains can deploy.
@@ -85,7 +111,8 @@ extension Scorecard {
   static func extent(of figure: ScoreFigure, in unit: ScoreRow.Unit) -> Double {
     guard let value = figure.value else { return unit == .nanoseconds ? unendedSeconds : 1 }
     return switch unit {
-    case .nanoseconds: max(Double(value) / 1e9, figure.isUnrecovered ? unendedSeconds : 0)
+    case .nanoseconds:
+      max(Double(value &- figure.excused) / 1e9, figure.isUnrecovered ? unendedSeconds : 0)
     case .partsPerMillion, .microdollars, .bytesPerSecond: Double(value) / 1e6
     case .count: Double(Int64.bitWidth - value.leadingZeroBitCount)
     }

@@ -7,18 +7,27 @@ import FedsimResults
 package struct Scorecard: Sendable {
   /// The figures by the name of their row. Never iterated.
   private var figures: [String: ScoreFigure] = [:]
+  /// The figures of each region, service and source, by the name of a derived row. Never iterated.
+  private var details: [String: [ScoreFigure]] = [:]
+  /// The notable changes of latencies and stale reads in and after the fault.
+  var changes: [PeriodChange] = []
+  /// The regions that `ScoreRow.lagAmongOthers` leaves out.
+  package internal(set) var struckRegions: [String] = []
   /// The downtime of each load in each region that has any.
   package internal(set) var callOutages: [CallOutage] = []
   /// The clusters that were lost as a whole while others remained. Neither the time in which their
   /// API is down nor that in which they cannot deploy is counted.
   package private(set) var lostClusters: [String] = []
-  /// The length of the runs in nanoseconds.
+  /// The length of the runs, and the longest time in which one was disturbed, in nanoseconds.
   let duration: Int64
+  let faultDuration: Int64
 
   /// Reads the figures of the worst regions from `outcome`, or those of one `region`.
   package init(_ outcome: Outcome, region: String? = nil) {
     let reader = FigureReader(outcome: outcome, region: region)
     duration = outcome.duration
+    faultDuration =
+      outcome.runs.map { $0.disturbances.reduce(0) { $0 &+ $1.to &- $1.from } }.max() ?? 0
     lostClusters = reader.lostClusters
     reader.readLatencies(into: &self)
     reader.readFailures(into: &self)
@@ -41,11 +50,21 @@ package struct Scorecard: Sendable {
     set { figures[row.rawValue] = newValue }
   }
 
+  /// Returns the figures of a derived row for each region, and for each of its services or sources.
+  package func figuresByPlace(of row: ScoreRow) -> [ScoreFigure] {
+    details[row.rawValue] ?? []
+  }
+
+  mutating func setFiguresByPlace(_ figures: [ScoreFigure], of row: ScoreRow) {
+    details[row.rawValue] = figures
+  }
+
   /// Takes each row of failures from `other` where that is worse.
   package mutating func addFailures(of other: Scorecard) {
     for row in ScoreRow.allCases where !row.isNormal {
       self[row] = ScoreFigure.worse(self[row], other[row])
     }
+    changes += other.changes
   }
 
   /// Whether a rollout does not finish.
@@ -55,9 +74,11 @@ package struct Scorecard: Sendable {
 
   /// Returns whether users or operators were harmed in `row`.
   package func showsHarm(_ row: ScoreRow) -> Bool {
+    if row.isOfDisturbedPeriod { return !harmfulChanges(in: row).isEmpty }
     guard let figure = self[row], let harm = row.declaration.harm else { return false }
     // The harm of a region without answers is its downtime.
     guard let value = figure.value else { return !figure.isUnanswered }
-    return harm.applies(value, row.baseline.flatMap { self[$0]?.value } ?? 0, self)
+    return harm.applies(
+      value &- figure.excused, row.baseline.flatMap { self[$0]?.value } ?? 0, self)
   }
 }

@@ -71,6 +71,10 @@ struct ResultDocument {
         [metricsField(\.phased), perRunListField("attribution", \.phasedAttributions)], .optional,
         description: "For runs with faults: the metrics and latency breakdowns for each phase "
           + "(before the first fault, from a fault until recovery, and after recovery)."),
+      .nested(
+        "cutShort", \.self, [metricsField(\.cutShort)], .optional,
+        description: "The measurements that had not ended with their run, and so are lower "
+          + "bounds. A distribution has only those samples."),
       perRunListField("series", \.series),
       perRunListField("timeline", \.timeline),
       .custom(

@@ -34,7 +34,7 @@ extension Metric {
     [.region, .load, .kind, .service, .to], needs: [.calls], aggregation: .maximum,
     meaning: "Mean time of an attempt before the first fault, by `kind`: the users' round trip to "
       + "the cluster (entry), that to a service in the region `to` (hop), or a database's wait "
-      + "for its replicas (commit).")
+      + "for its replicas (commit). A result's phases have it in and after the fault.")
   public static let keepAliveTimeouts: Metric = Metric(
     .scalar, "client.keepAliveTimeouts", "keepalive timeouts", .count, .lower, [.region],
     meaning: "Number of connections to etcd members that clients closed after `load.keepAlive`.")

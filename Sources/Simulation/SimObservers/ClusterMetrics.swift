@@ -152,7 +152,12 @@ struct ClusterMetrics: Sendable {
         (clusters[id].leaderlessSince, clusters[id].countsLeaderless) = (measuredFrom, true)
       }
       endLeaderlessPeriod(of: id, at: end)
-      clusters[id].recovery.finish(at: end)
+      if let since = clusters[id].leaderlessSince {
+        records.markCutShort(.leaderless, plan.labels(cluster: id), age: end - since)
+      }
+      if let age = clusters[id].recovery.finish(at: end) {
+        records.markCutShort(.downtime, plan.labels(cluster: id), age: age)
+      }
       let (cluster, members) = (clusters[id], engine.groups[id].members)
       records.add(
         plan.labels(cluster: id),

@@ -10,11 +10,11 @@ import FedsimStatistics
 struct FederationMetrics: Sendable {
   private let windows: Windows
   private let regionCount: Int
-  /// The replication lag by window, and then by source region * region count + target region.
+  /// The replication lag by window, and then by source region * region count + target region. That
+  /// of the whole run stays empty, because it is the sum over the phases.
   private var lag: [[Histogram]]
-  /// The longest lag by target region, and then by the step of time in which the change was made.
-  private var longestLag: [[Int64?]]
-  private let steps: (length: SimDuration, count: Int)
+  private var lagByPhase: [[Histogram]]
+  private(set) var longestLag: LongestDelays
   private var lagCauses: LagSampler?
   /// The fault to which impact without a fault of its own is attributed; nil before the first.
   private var latestFault: RegionalFault?
@@ -27,8 +27,8 @@ struct FederationMetrics: Sendable {
     (windows, regionCount) = (Windows(plan, of: .syncLag), plan.regions.count)
     let pairs = Array(repeating: Histogram(), count: regionCount * regionCount)
     lag = Array(repeating: pairs, count: windows.all.count)
-    steps = StepSeries.steps(until: .zero + plan.duration)
-    longestLag = plan.regions.map { _ in [] }
+    lagByPhase = RunPhase.allCases.map { _ in pairs }
+    longestLag = LongestDelays(plan)
   }
 
   /// The names of the invariants that nothing in the run could have violated.
@@ -38,23 +38,22 @@ struct FederationMetrics: Sendable {
 
   mutating func markTested(invariant number: Int) { isTested[number] = true }
 
-  mutating func consume(_ observation: FederationObservation, at now: SimTime) {
+  mutating func consume(_ observation: FederationObservation, _ engine: Engine) {
     switch observation {
     case .replicated(let from, let to, let duration, let acknowledged):
-      for window in windows.all.indices where windows.contain(acknowledged, window) {
+      let phase = engine.phase(ofRequestFrom: acknowledged)
+      lagByPhase[phase.index][from * regionCount + to].record(duration.nanoseconds)
+      for window in 1..<windows.all.count where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
-      if longestLag[to].isEmpty { longestLag[to] = Array(repeating: nil, count: steps.count) }
-      let step = min(
-        Int(max(0, acknowledged.nanoseconds) / steps.length.nanoseconds), steps.count - 1)
-      longestLag[to][step] = max(longestLag[to][step] ?? 0, duration.nanoseconds)
+      longestLag.record(duration, to: to, madeAt: acknowledged)
     case .faultBegan(let fault) where fault != latestFault:
       latestFault = fault
       record(.struck, at: fault.at)
     case .impact(let kind, let duration, let fault):
       if let fault = fault ?? latestFault { record(kind, duration, of: fault) }
     case .impactSince(let kind, let fault):
-      if let fault = fault ?? latestFault { record(kind, now - fault.at, of: fault) }
+      if let fault = fault ?? latestFault { record(kind, engine.now - fault.at, of: fault) }
     case .faultBegan, .rollout: break
     }
   }
@@ -76,30 +75,28 @@ struct FederationMetrics: Sendable {
     lagCauses?.sample(federation.transport, federation.replication.ledger, context.engine)
   }
 
-  /// Returns the longest lag over time for each region that received a change.
-  func lagSeries(_ plan: Plan) -> [SeriesRecord] {
-    zip(plan.regions, longestLag).filter { !$1.isEmpty }.map { region, values in
-      SeriesRecord(
-        metric: .syncLag, labels: Labels([.init(.to, region.name)]), statistic: .max,
-        step: steps.length.nanoseconds, values: values)
-    }
-  }
-
-  /// Adds the lag of the changes that have arrived so far as that of `phase`.
-  func addLagSoFar(_ plan: Plan, as phase: RunPhase, to records: inout RunRecords) {
-    for (pair, histogram) in lag[0].enumerated() {
-      let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
-      records.add(.syncLag, plan.labels(from: from, to: to), histogram, phase: phase)
+  /// Records that a change which was made at `time` is still missing when the run ends.
+  func markMissing(
+    _ labels: Labels, madeAt time: SimTime, age: SimDuration, in records: inout RunRecords
+  ) {
+    for window in windows.all.indices where windows.contain(time, window) {
+      records.markCutShort(.syncLag, labels, age: age, window: windows.all[window])
     }
   }
 
   func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(to: &records)
-    for (window, pairs) in zip(windows.all, lag) {
-      for (pair, histogram) in pairs.enumerated() {
-        let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
-        records.add(.syncLag, plan.labels(from: from, to: to), histogram, window: window)
+    for pair in 0..<regionCount * regionCount {
+      let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
+      var whole = Histogram()
+      for (phase, pairs) in zip(RunPhase.allCases, lagByPhase) {
+        records.add(.syncLag, plan.labels(from: from, to: to), pairs[pair], phase: phase)
+        whole.merge(pairs[pair])
+      }
+      records.add(.syncLag, plan.labels(from: from, to: to), whole)
+      for (window, pairs) in zip(windows.all, lag).dropFirst() {
+        records.add(.syncLag, plan.labels(from: from, to: to), pairs[pair], window: window)
       }
     }
     for (region, kind, times) in impacts {

@@ -34,11 +34,17 @@ public struct Observers: Sendable {
   private var objects: NamedObjectObserver?
   /// The index from which the loads are the clients of steps.
   private let firstClientOfSteps: Int
+  /// The phase to which a stale read belongs now, kept here because reading it would copy the
+  /// engine.
+  private var phaseOfReads: RunPhase = .normal
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
   /// Whether the run is over, so that the durations which are still reported have been cut short.
-  public var isClosing: Bool = false
+  public var isClosing: Bool {
+    get { records.isClosing }
+    set { records.isClosing = newValue }
+  }
 
   public init(_ context: ClientContext) {
     let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
@@ -82,12 +88,12 @@ public struct Observers: Sendable {
     case .clientsLost(let load): clients.setLost(true, load, at: now)
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
     case .read(_, let staleness, _, let from, let to):
-      reads.recordRead(staleness, from: from, to: to)
+      reads.recordRead(staleness, from: from, to: to, in: phaseOfReads)
       if from != to, context.isFederated {
         clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
       }
     case .resolved(let region, let isLocal, let deadFor):
-      reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor)
+      reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor, at: now)
       if deadFor != nil { federation.record(.wrongAnswer, at: now) }
     case .callsEnded(let ended):
       calls?.record(ended, at: now)
@@ -132,12 +138,17 @@ public struct Observers: Sendable {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
     case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
     case .disruptionBegan(let isTemporary):
-      if clients.phases.current == .normal { addMetricsOfNormalOperation(engine) }
+      if clients.phases.current == .normal { addTrafficOfNormalOperation(engine) }
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
       hubRollouts?.observer.recordDisruption()
-    case .disruptionEnded: clients.phases.endDisruption(at: engine.now)
+      phaseOfReads = engine.phase(ofRequestFrom: engine.now)
+    case .disruptionEnded:
+      clients.phases.endDisruption(at: engine.now)
+      phaseOfReads = engine.phase(ofRequestFrom: engine.now)
     case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
+    case .countInPhase(let metric, let labels, let amount, let phase):
+      records.count(metric, labels, amount, phase: phase)
     case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
     case .timeline(let event):
       records.addToTimeline(event)
@@ -145,7 +156,7 @@ public struct Observers: Sendable {
     case .violation(let violation): records.addViolation(violation)
     case .reached(let number): federation.markTested(invariant: number)
     case .custom(let observation as FederationObservation):
-      federation.consume(observation, at: engine.now)
+      federation.consume(observation, engine)
       outages?.consume(observation)
       guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
       hub.recorder.now = engine.now
@@ -166,10 +177,16 @@ public struct Observers: Sendable {
     case .sample(let metric, let labels, let value)
     where [.drift, .doubleRun, .discoveryLag].contains(metric):
       records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
+    case .count(.stepsFailed, let labels, 1...): records.markCutShort(.stepTime, labels, age: .zero)
     case .custom(let observation as FederationObservation):
-      if case .replicated(_, let to, let age, _) = observation, age >= OutageMeter.shortestOutage {
-        records.markUnrecovered(.syncLag, Labels([.init(.to, plan.regions[to].name)]), age: age)
-      } else if case .impact(FaultImpact.lostRun.rawValue, let age, _) = observation {
+      if case .replicated(let from, let to, let age, let made) = observation {
+        federation.markMissing(
+          plan.labels(from: from, to: to), madeAt: made, age: age, in: &records)
+        guard age >= OutageMeter.shortestOutage else { return }
+        records.markUnrecovered(.syncLag, plan.labels(to: to), age: age)
+      } else if case .impact(let kind, let age, _) = observation {
+        records.markCutShort(.aftermath, Labels.none.with(kind: kind), age: age)
+        guard kind == FaultImpact.lostRun.rawValue else { return }
         records.markUnrecovered(.aftermath, .none, age: age)
       }
     default: break
@@ -191,7 +208,8 @@ public struct Observers: Sendable {
     probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
     guard operation.isMeasured else { return }
     if let call = operation.call {
-      reads.recordCall(in: engine.plan.loads[operation.load].region, deadFor: call.deadFor)
+      reads.recordCall(
+        in: engine.plan.loads[operation.load].region, deadFor: call.deadFor, at: engine.now)
       if call.deadFor != nil { federation.record(.wrongAnswer, at: engine.now) }
     }
     guard !succeeded else { return }
@@ -226,13 +244,13 @@ public struct Observers: Sendable {
       records.merge(kubernetes[index].finish(at: end, context.engine))
     }
     if var hub = hubRollouts {
-      hub.recorder.now = end
+      hub.recorder.close(at: end)
       hub.observer.finish(&hub.recorder) { _ in "unconfirmed" }
       records.merge(hub.recorder.records)
     }
     addTraffic(at: end, context.engine)
     outages?.addMetrics(plan, clients, to: &records)
-    reads.addMetrics(plan, to: &records)
+    reads.addMetrics(plan, at: end, to: &records)
     queues.addMetrics(plan, to: &records)
     federation.addMetrics(context, to: &records)
     clients.addMetrics(until: end, leaderTrouble: clusters.withLeaderTrouble, to: &records)
@@ -245,10 +263,12 @@ public struct Observers: Sendable {
       events: context.engine.eventCount, endTime: end.nanoseconds, records: records.sortedMetrics(),
       attributions: attributor.attributions(in: nil), timeline: records.timeline,
       series: clients.series.records + callSeries + kubernetes.flatMap(\.series)
-        + federation.lagSeries(plan), violations: records.violations)
+        + federation.longestLag.series(of: .syncLag, plan)
+        + watches.longestDelay.series(of: .watchDelay, plan), violations: records.violations)
     if plan.federation != nil { result.untested = federation.untestedInvariants }
     if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
     result.downtimes = records.downtimes
+    result.cutShort = records.cutShortMetrics()
     result.objects = objects?.histories(until: end, context) ?? []
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
@@ -257,11 +277,9 @@ public struct Observers: Sendable {
     return result
   }
 
-  /// Adds the staleness, the lag and the traffic so far as those before the first disruption.
-  private mutating func addMetricsOfNormalOperation(_ engine: Engine) {
+  /// Adds the traffic so far as that before the first disruption.
+  private mutating func addTrafficOfNormalOperation(_ engine: Engine) {
     let (plan, traffic) = (engine.plan, engine.traffic)
-    reads.addStaleness(plan, as: .normal, to: &records)
-    federation.addLagSoFar(plan, as: .normal, to: &records)
     records.add(.none, [.zoneBytes: traffic.zoneBytes], phase: .normal)
     for link in traffic.earlierBytes.indices {
       let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)

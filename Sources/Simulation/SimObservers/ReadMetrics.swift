@@ -13,17 +13,28 @@ struct ReadMetrics: Sendable {
     /// The number that involved a dead endpoint, and the longest time for which one had been dead.
     var dead: Int64 = 0
     var longestDead: SimDuration = .zero
+    /// The time of the last one that involved a dead endpoint.
+    var lastDead: SimTime?
 
-    mutating func record(deadFor: SimDuration?) {
+    mutating func record(deadFor: SimDuration?, at now: SimTime) {
       count += 1
-      if let deadFor { (dead, longestDead) = (dead + 1, max(longestDead, deadFor)) }
+      guard let deadFor else { return }
+      (dead, longestDead, lastDead) = (dead + 1, max(longestDead, deadFor), now)
+    }
+
+    /// Returns whether a dead endpoint was in use in the last second before `end`.
+    func isStillDead(at end: SimTime) -> Bool {
+      guard let lastDead else { return false }
+      return end - lastDead < .seconds(1)
     }
   }
 
   /// The measurements of the clients in one region.
   private struct RegionReadMeasurements: Sendable {
-    /// The age of reads and the number of versions that they lacked, by the object's region.
-    var reads: [(age: Histogram, versions: Histogram)]
+    /// The age of reads by the object's region * the number of phases + their phase.
+    var ages: [Histogram]
+    /// The number of versions that reads lacked, by the object's region.
+    var versions: [Histogram]
     var staleReads: Int64 = 0
     var lookups: DeadEndpointCounts = DeadEndpointCounts()
     /// The number of lookups that returned an endpoint in the clients' own region.
@@ -31,49 +42,55 @@ struct ReadMetrics: Sendable {
     var calls: DeadEndpointCounts = DeadEndpointCounts()
   }
 
+  private static var phaseCount: Int { RunPhase.after.index + 1 }
+
   private var regions: [RegionReadMeasurements]
 
   init(regionCount: Int) {
     let reader = RegionReadMeasurements(
-      reads: Array(repeating: (Histogram(), Histogram()), count: regionCount))
+      ages: Array(repeating: Histogram(), count: regionCount * Self.phaseCount),
+      versions: Array(repeating: Histogram(), count: regionCount))
     regions = Array(repeating: reader, count: regionCount)
   }
 
-  mutating func recordRead(_ staleness: Staleness, from: Int, to: Int) {
-    regions[to].reads[from].age.record(staleness.age.nanoseconds)
-    regions[to].reads[from].versions.record(Int64(staleness.versionsBehind))
+  mutating func recordRead(_ staleness: Staleness, from: Int, to: Int, in phase: RunPhase) {
+    regions[to].ages[from * Self.phaseCount + phase.index].record(staleness.age.nanoseconds)
+    regions[to].versions[from].record(Int64(staleness.versionsBehind))
     if staleness.age > .zero { regions[to].staleReads += 1 }
   }
 
-  mutating func recordLookup(in region: Int, isLocal: Bool, deadFor: SimDuration?) {
-    regions[region].lookups.record(deadFor: deadFor)
+  mutating func recordLookup(in region: Int, isLocal: Bool, deadFor: SimDuration?, at now: SimTime)
+  {
+    regions[region].lookups.record(deadFor: deadFor, at: now)
     if isLocal { regions[region].localLookups += 1 }
   }
 
-  mutating func recordCall(in region: Int, deadFor: SimDuration?) {
-    regions[region].calls.record(deadFor: deadFor)
+  mutating func recordCall(in region: Int, deadFor: SimDuration?, at now: SimTime) {
+    regions[region].calls.record(deadFor: deadFor, at: now)
   }
 
-  /// Adds the staleness of the reads so far as that of `phase`, or of the whole run if that is nil.
-  func addStaleness(_ plan: Plan, as phase: RunPhase?, to records: inout RunRecords) {
+  func addMetrics(_ plan: Plan, at end: SimTime, to records: inout RunRecords) {
     for (to, reader) in regions.enumerated() {
-      for (from, reads) in reader.reads.enumerated() {
-        records.add(.staleness, plan.labels(from: from, to: to), reads.age, phase: phase)
+      for (from, versions) in reader.versions.enumerated() where versions.count > 0 {
+        let labels = plan.labels(from: from, to: to)
+        var whole = Histogram()
+        for phase in RunPhase.allCases {
+          let ages = reader.ages[from * Self.phaseCount + phase.index]
+          records.add(.staleness, labels, ages, phase: phase)
+          whole.merge(ages)
+        }
+        records.add(.staleness, labels, whole)
+        records.add(.versionsBehind, labels, versions)
       }
-    }
-  }
-
-  func addMetrics(_ plan: Plan, to records: inout RunRecords) {
-    addStaleness(plan, as: nil, to: &records)
-    for (to, reader) in regions.enumerated() {
-      for (from, reads) in reader.reads.enumerated() {
-        records.add(.versionsBehind, plan.labels(from: from, to: to), reads.versions)
-      }
-      let count = reader.reads.reduce(0) { $0 + $1.age.count }
+      let count = reader.versions.reduce(0) { $0 + $1.count }
       if count > 0 {
         records.add(plan.labels(to: to), [.staleReadRatio: reader.staleReads * 1_000_000 / count])
       }
       let (labels, calls, lookups) = (plan.labels(region: to), reader.calls, reader.lookups)
+      for (metric, counts) in [(Metric.callsToDeadFor, calls), (.resolveWrongFor, lookups)]
+      where counts.isStillDead(at: end) {
+        records.markCutShort(metric, labels, age: counts.longestDead)
+      }
       if calls.count > 0 {
         records.add(
           labels, [.callsToDead: calls.dead, .callsToDeadFor: calls.longestDead.nanoseconds])

@@ -42,8 +42,11 @@ struct RecoveryMeter: Sendable {
     acks.removeAll()
   }
 
-  mutating func finish(at end: SimTime) {
-    if isOpen, let lastAck { downtime += end - lastAck }
-    isOpen = false
+  /// Returns the downtime of a rebuild after which no write has been acknowledged; otherwise nil.
+  mutating func finish(at end: SimTime) -> SimDuration? {
+    defer { isOpen = false }
+    guard isOpen, let lastAck else { return nil }
+    downtime += end - lastAck
+    return end - lastAck
   }
 }

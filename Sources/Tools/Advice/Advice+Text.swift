@@ -18,7 +18,7 @@ extension Advice {
     let causes = trials.filter(\.remedy.removesFault).compactMap { trial in
       trial.improved.first.map {
         "Without the fault in which \(withoutProvider(trial.remedy.field)), "
-          + "\(Self.change(of: $0, from: baseline[$0], to: trial.card[$0]))."
+          + "\(change(of: $0, by: trial))."
       }
     }
     let opening = ReportBlock.group(ReportBlock.paragraphs(causes + [introduction]))
@@ -28,9 +28,10 @@ extension Advice {
       || best.flatMap(\.improved).distinct.count(where: targets.contains) > 1
     let rows = best.map { trial -> [String] in
       let row = trial.improved[0]
-      let figures = row.texts(ofFigures: [baseline[row], trial.card[row]], as: .compactCell)
+      let (before, after) = baseline.figures(of: row, and: trial.card)
+      let figures = row.texts(ofFigures: [before, after], as: .compactCell)
       let losses =
-        trial.worsened.prefix(2).map { Self.change(of: $0, from: baseline[$0], to: trial.card[$0]) }
+        trial.worsened.prefix(2).map { change(of: $0, by: trial) }
         + trial.regionalLosses.map {
           "in \(withoutProvider($0.region)), "
             + Self.change(of: $0.row, from: $0.before, to: $0.after)
@@ -102,6 +103,11 @@ extension Advice {
           .rendered("  \(terminalSafe(row[0]))\n"),
         ]
       }
+  }
+
+  private func change(of row: ScoreRow, by trial: Trial) -> String {
+    let (before, after) = baseline.figures(of: row, and: trial.card)
+    return Self.change(of: row, from: before, to: after)
   }
 
   /// Returns a clause with the figure of `row` before and after a change.

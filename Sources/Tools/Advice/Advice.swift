@@ -42,10 +42,7 @@ package struct Advice: Sendable {
 
   /// Returns the rows of interest: the harms, or else the latencies and the rollout.
   package static func concerns(of card: Scorecard) -> [ScoreRow] {
-    let normal: [ScoreRow] = [
-      .callMedian, .writeMedian, .writeTail, .readMedian, .updateMedian, .lookupMedian,
-      .keepAliveMedian, .watchMedian, .rollout, .lagMedian,
-    ]
+    let normal: [ScoreRow] = ScoreRow.latencies + [.writeTail, .rollout, .lagMedian]
     return card.harms.isEmpty ? normal.filter { card[$0] != nil } : card.harms
   }
 

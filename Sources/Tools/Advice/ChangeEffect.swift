@@ -14,19 +14,27 @@ struct ChangeEffect {
     (self.before, after) = (before, Scorecard(changed))
   }
 
-  /// Returns the figures of `row`. A row disappears if nothing of its kind happens any more.
-  private func bounds(_ row: ScoreRow) -> (before: Int64?, after: Int64?) {
-    (before[row].map(\.bound) ?? 0, after[row].map(\.bound) ?? 0)
+  /// Returns the figures of `row`, which are of the same clients unless both are harmed. A row
+  /// disappears if nothing of its kind happens any more.
+  private func figures(_ row: ScoreRow) -> (before: ScoreFigure, after: ScoreFigure) {
+    let (old, new) = before.figures(of: row, and: after)
+    return (old ?? ScoreFigure(value: 0), new ?? ScoreFigure(value: 0))
+  }
+
+  /// Applies the rule of comparisons. Advice has only one seed, but confirms a change with others.
+  private func isClearlyWorse(_ high: ScoreFigure, than low: ScoreFigure, in row: ScoreRow) -> Bool
+  {
+    row.isClearlyWorse(figure: high, than: low, isConfirmed: true)
   }
 
   /// Returns whether `row` clearly improves, and not only because a gap falls below the threshold
   /// from which it counts as downtime.
   func improves(_ row: ScoreRow) -> Bool {
     guard after[row] != nil || row.baseline == nil && !row.isNormal, !dodgesFault,
-      row.isClearlyWorse(bounds(row).before, than: bounds(row).after)
+      isClearlyWorse(figures(row).before, than: figures(row).after, in: row)
     else { return false }
     if row == .callDowntime { return relativeGain(in: .callsFailed) > 0.1 }
-    guard row == .apiDowntime, bounds(row).after == 0 else { return true }
+    guard row == .apiDowntime, figures(row).after.bound == 0 else { return true }
     if before[row]?.metric == .apiDowntime { return relativeGain(in: .requestsFailed) > 0.5 }
     let gaps = [original, changed].map { $0.value(.outage, .value).present.max() ?? 0 }
     return gaps[1] < gaps[0] / 3
@@ -43,7 +51,7 @@ struct ChangeEffect {
 
   /// Returns the share of the figure that the change removes.
   func relativeGain(in row: ScoreRow) -> Double {
-    let (old, new) = bounds(row)
+    let (old, new) = (figures(row).before.bound, figures(row).after.bound)
     guard let old else { return 1 }
     return old == 0 ? 0 : 1 - Double(new ?? old) / Double(old)
   }
@@ -55,7 +63,7 @@ struct ChangeEffect {
       // A shorter outage can have a higher share of failures.
       row != .callsFailedInOutage
         && (harms.contains(row) || Self.latencies.contains(row) && before[row] != nil)
-        && row.isClearlyWorse(bounds(row).after, than: bounds(row).before)
+        && isClearlyWorse(figures(row).after, than: figures(row).before, in: row)
     }
   }
 
@@ -66,7 +74,7 @@ struct ChangeEffect {
     return worsened.contains { after.showsHarm($0) && rise($0) >= gain }
   }
 
-  private static let latencies: [ScoreRow] = [.callMedian, .writeMedian, .readMedian, .rollout]
+  private static let latencies: [ScoreRow] = ScoreRow.latencies + [.rollout]
 
   /// Returns the downtimes and latencies of single regions that clearly get worse. `cards` are the
   /// scorecards of the original scenario's regions.
@@ -76,7 +84,7 @@ struct ChangeEffect {
       return ([.callDowntime, .apiDowntime] + Self.latencies).compactMap {
         row -> Advice.RegionalLoss? in
         guard let before = old[row], let after = new[row],
-          row.isClearlyWorse(after.bound, than: before.bound)
+          isClearlyWorse(after, than: before, in: row)
         else { return nil }
         return Advice.RegionalLoss(row: row, region: region, before: before, after: after)
       }

@@ -170,7 +170,7 @@ extension ScoreRow {
   fileprivate var goals: [Tuning.Goal] {
     switch self {
     case .callDowntime, .callsFailed, .callsFailedInOutage: [.calls]
-    case .callMedian, .callTailInFault: [.callLatency]
+    case _ where measured?.quantity == .call: [.callLatency]
     case .dataLoss, .lostWrites, .lostUpdates: [.data]
     case .podsMissingFor, .podsDown, .doubleRun: [.pods]
     case .healthyNotReady, .healthyEvicted, .nodesUnmanaged: [.healthyNodes]
@@ -178,7 +178,7 @@ extension ScoreRow {
     case .deployBlocked, .deployPartlyBlocked: [.deployments, .api]
     case .rollout, .rolloutInFault, .drift: [.deployments]
     case .badVersion: [.badVersions]
-    case .lagMedian, .lagLongest: [.lag]
+    case _ where isLag || measured?.quantity == .staleReads: [.lag]
     default: [.latency]
     }
   }

@@ -222,9 +222,8 @@ final class StepLog {
     let lasting = disruptions.filter {
       $0.start.nanoseconds < start && $0.end?.nanoseconds ?? .max > time
     }
-    let clauses = lasting.suffix(3).map { "\($0.clause) at \($0.start.secondsText)" }
-    return clauses.isEmpty
-      ? nil : "Earlier, \(clauses.listed), and that is in force when the trace begins."
+    let clauses = lasting.suffix(3).map { "\($0.clause) (since \($0.start.secondsText))" }
+    return clauses.isEmpty ? nil : "When the trace begins, \(clauses.listed)."
   }
 
   /// Returns for how much of `period` the lane's member is down or paused.

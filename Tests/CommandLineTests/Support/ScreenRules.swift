@@ -16,16 +16,25 @@ enum ScreenRules {
     XCTAssertFalse(screen.contains(/\bin [A-D]\b|\[\d\]|`faults\./), context)
     let (cards, verdict) = (summary.table.cards, summary.verdict(isBrief: true))
     let words = ([verdict.lead] + verdict.items).joined(separator: " ").split(separator: " ")
-    if verdict.findings.count(where: \.isUnended) < 2 {
+    let mayBeLeftOut = verdict.findings.dropFirst().contains {
+      !$0.isUnended && ![.required, .requiredWithCause].contains($0.need)
+    }
+    if mayBeLeftOut {
       XCTAssertLessThanOrEqual(words.count, Conclusion.maxWords, context)
     }
-    let rows = ScreenTable(summary, featured: []).rows
+    XCTAssertTrue(
+      verdict.findings[0].text.contains(/because|for the same reason/)
+        || verdict.findings[0].reason == nil, context)
+    let rows = ScreenTable(summary, findings: verdict.findings).rows
     let lines = screen.split(separator: "\n").map { $0.replacing(/\s+/, with: " ") }
     for (rank, harm) in summary.table.harms.enumerated()
     where rank == 0 || cards.contains(where: { $0.isUnended(harm) }) {
-      let worst = cards.map { $0[harm] }.reduce(nil, ScoreFigure.worse)
+      let worst = cards.filter { $0.showsHarm(harm) }.map { $0.stated(harm) }.reduce(
+        nil, ScoreFigure.worse)
       let text = harm.texts(ofFigures: [worst], as: .compactCell)[0]
-      let row = try XCTUnwrap(rows.first { $0.source == harm }, "\(harm)\(context)")
+      let row = try XCTUnwrap(
+        rows.first { $0.source == harm } ?? rows.first { $0.source?.baseline == harm.baseline },
+        "\(harm)\(context)")
       let isShown = lines.contains { $0.hasPrefix(row.label.prefix(8)) && $0.contains(" \(text)") }
       XCTAssertTrue(isShown, "\(harm) is \(text)\(context)")
     }

@@ -96,8 +96,9 @@ package struct Overload {
     // The backlog of the warm-up is served first, and the totals of a report leave it out.
     let counted =
       outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
-    let expected = Int128(achieved) * Int128(outcome.duration - outcome.warmup) / 1_000_000_000_000
-    let includesWarmUpBacklog = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
+    let start = outcome.measurementStart(of: outcome.runs[0])
+    let expected = Int128(achieved) * Int128(outcome.duration - start) / 1_000_000_000_000
+    let includesWarmUpBacklog = start > 0 && expected * 10 > Int128(counted) * 11
     // The backlog of a lasting overload stops growing once requests time out.
     let isSpike =
       median.start > outcome.warmup + 2_000_000_000

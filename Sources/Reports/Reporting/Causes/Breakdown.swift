@@ -91,6 +91,14 @@ package struct Breakdown {
     if tied.count > 1 { (main, rival) = (tied[0], tied[1]) }
   }
 
+  /// Makes the part that has grown most since `usual` the main one, because it explains a slowdown.
+  mutating func blameGrowth(since usual: [Part]) {
+    let growth = parts.map { part in
+      part.amount &- (usual.first { $0.title == part.title }?.amount ?? 0)
+    }
+    main = growth.indices.max { growth[$0] < growth[$1] } ?? main
+  }
+
   /// The cause to name. It has no setting if it gains little, or if two waits end together.
   package var cause: RootCause {
     guard let rival else {

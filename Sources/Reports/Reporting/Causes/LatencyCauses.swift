@@ -13,7 +13,6 @@ struct LatencyCauses {
     "messages that take longer than the distance explains", nil)
 
   private var phase: RunPhase { figure.phase ?? .normal }
-  private static let slowDisk: RootCause = RootCause("the slowed-down disk", .faultDiskDelay)
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 
   /// Returns the parts of the mean latency in the figure's region, or those of its tail.
@@ -22,10 +21,7 @@ struct LatencyCauses {
     let origin =
       (figure.region.map { " from \(outcome.withoutProvider($0))" } ?? "")
       + (isKubernetes ? "" : target)
-    let words = PeriodWords(outcome)
-    let period =
-      outcome.isDisturbed
-      ? "\(phase == .fault ? words.during : phase == .after ? words.after : words.before), " : ""
+    let period = outcome.isDisturbed ? "\(PeriodWords(outcome)[phase]), " : ""
     let (local, remote) = (split(operation, phase), nearestAPIServer(operation))
     guard let own = local ?? remote?.split else { return nil }
     let isTail = row == .writeTail
@@ -51,20 +47,16 @@ struct LatencyCauses {
     {
       return nil
     }
-    // A slowdown is explained by the part that has grown most.
     if phase != .normal, let before = split(operation, .normal) {
-      let usual = parts(of: before, before.mean)
-      let growth = found.parts.map { part in
-        part.amount &- (usual.first { $0.title == part.title }?.amount ?? 0)
-      }
-      found.main = growth.indices.max { growth[$0] < growth[$1] } ?? found.main
+      found.blameGrowth(since: parts(of: before, before.mean))
     }
     return found
   }
 
   /// Returns the components of the slowest requests from the figure's region.
   func split(_ operation: Attribution.Operation, _ phase: RunPhase) -> WhySplit? {
-    splits(operation, phase).filter { $0.region == figure.filter[.region] ?? $0.region }
+    let region = figure.filter[.region] ?? figure.filter[.to]
+    return splits(operation, phase).filter { $0.region == region ?? $0.region }
       .max { $0.meanTotal < $1.meanTotal }
   }
 
@@ -108,7 +100,8 @@ struct LatencyCauses {
       delay &+= time - distance
       return .init(factor.entry.name, cause(of: factor, time, split), distance)
     }
-    let conflicts = row == .updateMedian ? outcome.total(.conflicts, filter: figure.filter) : 0
+    let conflicts =
+      row.measured?.quantity == .update ? outcome.total(.conflicts, filter: figure.filter) : 0
     if conflicts > split.count / 10 {
       return parts + [.init("conflicts", "attempts that are repeated after a conflict", nil, delay)]
     }
@@ -152,20 +145,18 @@ struct LatencyCauses {
   }
 
   private func causeOfDelay(_ time: Int64) -> RootCause {
-    if phase == .fault, outcome.settings[.faultRTT] != nil {
-      return RootCause("the delay that the fault adds to a link", .faultRTT)
-    }
+    if phase == .fault, outcome.settings[.faultRTT] != nil { return .slowLink }
     var cause = queue(explaining: time) ?? Self.unexplained
     // A message that is sent again also waits for a slow disk meanwhile, so the two overlap.
     if cause.setting == .faultLoss, outcome.settings[.faultDiskDelay] != nil { cause.setting = nil }
-    return cause.setting == Self.slowDisk.setting ? Self.slowDisk : cause
+    return cause.setting == .faultDiskDelay ? .slowDisk : cause
   }
 
   private func cause(of factor: LatencyFactor, _ time: Int64, _ split: WhySplit) -> RootCause {
     let (settings, leader) = (outcome.settings, split.floor.leader)
     func disk(_ text: String) -> RootCause {
       phase == .fault && settings[.faultDiskDelay] != nil
-        ? Self.slowDisk : queue(explaining: time) ?? RootCause(text, phase == .normal ? .disk : nil)
+        ? .slowDisk : queue(explaining: time) ?? RootCause(text, phase == .normal ? .disk : nil)
     }
     switch factor {
     case .replication, .readBatch:

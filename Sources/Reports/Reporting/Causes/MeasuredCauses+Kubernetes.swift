@@ -25,32 +25,6 @@ extension MeasuredCauses {
       row, "failed calls\(place(of: figure))", unit: .count, all.compactMap(failedCalls))
   }
 
-  /// Returns the parts of the mean latency of the slowest load's calls in the region of `figure`.
-  func slowCall(_ figure: ScoreFigure) -> Breakdown? {
-    let loads = outcome.labelValues(.load, of: .callLeg).map { figure.filter.adding(.load, $0) }
-    let means = loads.map {
-      outcome.value(.callLatency, .mean, filter: $0, phase: .normal).merged ?? 0
-    }
-    guard let (load, mean) = zip(loads, means).max(by: { $0.1 < $1.1 }) else { return nil }
-    let parts = outcome.wholeRunRecords(.callLeg).filter { $0.labels.matches(load) }.map { leg in
-      let (name, time) = (leg.labels[.service] ?? "", leg.scalar / Int64(outcome.runs.count))
-      let target = outcome.settings[.replication, of: name] == nil ? name : "the primary of \(name)"
-      let region = outcome.withoutProvider(leg.labels[.to] ?? "")
-      let (title, text) =
-        switch leg.labels[.kind].flatMap(CallLeg.init) {
-        case .hop: ("trip to \(name) in \(region)", "the round trip to \(target) in \(region)")
-        case .commit: ("commit in \(name)", "the wait of \(target) for its replicas")
-        case .entry, nil: ("trip to the cluster", "the round trip from the users to the cluster")
-        }
-      return Breakdown.Part(title, text, nil, time)
-    }
-    let rest = parts.reduce(mean) { $0 &- $1.amount }
-    let called = means.count { $0 > 0 } > 1 ? " of the load \(load[.load] ?? "")" : ""
-    return Breakdown(
-      .callMedian, "the average call\(called)\(place(of: figure)) takes",
-      parts + [.init("lookups and retries", "lookups and retries", nil, rest)])
-  }
-
   /// Returns the part for the calls whose root cause `labels` name.
   func failedCalls(_ labels: Labels, _ amount: Int64) -> Breakdown.Part? {
     let (kind, service) = (labels[.kind] ?? "", labels[.service] ?? "")

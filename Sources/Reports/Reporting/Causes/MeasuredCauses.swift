@@ -5,6 +5,9 @@ import FedsimSimKernel
 /// The causes of one design's poor figures. Each is the largest part of a measured breakdown, and a
 /// figure without a breakdown gets no cause.
 package struct MeasuredCauses {
+  /// The median latency above which requests count as slow, in nanoseconds.
+  static let slowLatency: Int64 = 20_000_000
+
   @Indirect var outcome: Outcome
   package let card: Scorecard
   /// The breakdowns of the harms and of high latency, the most serious first.
@@ -14,11 +17,12 @@ package struct MeasuredCauses {
 
   package init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
-    let slow: [(ScoreRow, Int64)] = [
-      (.callMedian, 20_000_000), (.writeMedian, 20_000_000), (.updateMedian, 20_000_000),
-      (.writeTail, 500_000_000),
-      (.readMedian, 20_000_000), (.keepAliveMedian, 20_000_000), (.rollout, 1_000_000_000),
-    ]
+    let requests = ScoreRow.latencies.filter { $0.measured?.quantity.isRequest == true }
+    // The nanoseconds from which a figure of normal operation deserves an explanation.
+    let slow: [(ScoreRow, Int64)] =
+      requests.map { ($0, Self.slowLatency) } + [
+        (.writeTail, 500_000_000), (.rollout, 1_000_000_000),
+      ]
     let rows = card.harms + slow.filter { card[$0]?.value ?? 0 > $1 }.map(\.0)
     // The failed calls and requests of an outage are explained with its downtime.
     let repeated: [ScoreRow] =
@@ -26,7 +30,7 @@ package struct MeasuredCauses {
       + (rows.contains(.apiDowntime) && card[.apiDowntime]?.metric == .apiDowntime
         ? [.requestsFailed, .requestsFailedInFault] : [])
     allBreakdowns = rows.distinct.filter { !repeated.contains($0) }.compactMap { row in
-      card[row].flatMap { breakdown(of: row, $0) }
+      card.stated(row).flatMap { breakdown(of: row, $0) }
     }
     for found in allBreakdowns {
       let words = found.cause.brief ?? found.cause.text
@@ -38,18 +42,21 @@ package struct MeasuredCauses {
 
   /// Returns the words that give the main cause of `row`; nil if no cause was measured.
   package func reason(for row: ScoreRow) -> Reason? {
-    if card[row]?.isUnanswered == true { return nil }
-    if card[row]?.value == nil { return row == .dataLoss ? nil : events.unfinishedRollout }
-    if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),
+    let figure = card.stated(row)
+    if figure?.isUnanswered == true { return nil }
+    guard let value = figure?.value else {
+      return row == .dataLoss ? nil : events.unfinishedRollout
+    }
+    if !outcome.isDisturbed, [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
       Overload(ofRequestsIn: outcome) != nil
     {
       return Reason("because of an overload")
     }
     // A mean that is far below the tail does not show what the slowest requests wait for.
-    let isTail = card[row]?.statistic == .p99 && row.baseline != nil
+    let isTail = figure?.statistic == .p99 && row.baseline != nil
     guard let found = allBreakdowns.first(where: { $0.row == row }),
       found.cause != LatencyCauses.unexplained,
-      !isTail || found.total >= (card[row]?.value ?? 0) / 4
+      !isTail || found.unit != .nanoseconds || found.total >= value / 4
     else { return events.reason(for: row) }
     return Reason(found, in: outcome)
   }
@@ -70,13 +77,16 @@ package struct MeasuredCauses {
 
   /// Returns one sentence for each cause, the most serious first. The causes of the `explained`
   /// rows have been given already.
-  /// With `isBrief`, no latency is explained beside an outage whose cause is known.
+  /// With `isBrief`, no latency is explained beside an outage whose cause is known, and no usual
+  /// one beside a slowdown.
   func sentences(besides explained: [ScoreRow], isBrief: Bool = false) -> [String] {
     let hasOutage = allBreakdowns.contains { !$0.row.isNormal && $0.row.baseline == nil }
+    let hasSlowdown = card.harms.contains(where: \.isOfDisturbedPeriod)
     let (events, overloads) = (events, overloads)
     let others = breakdowns.filter {
       $0.cause != LatencyCauses.unexplained && !explained.contains($0.row)
         && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))
+        && !(isBrief && hasSlowdown && !card.showsHarm($0.row))
     }
     let found = others.map { $0.sentence(in: outcome) }
     let count = others.count { card.showsHarm($0.row) }
@@ -87,12 +97,11 @@ package struct MeasuredCauses {
   }
 
   func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
-    let latency = LatencyCauses(outcome: outcome, row: row, figure: figure)
+    if let quantity = row.measured?.quantity { return breakdown(of: quantity, row, figure) }
     return switch row {
     case .callDowntime:
       card.mainCallOutage.flatMap { callDowntime($0.downtime) } ?? failedCalls(row, figure)
     case .callsFailed: failedCalls(row, figure)
-    case .callMedian: slowCall(figure)
     case .dataLoss: data.breakdown
     case .apiDowntime where figure.metric == .unserved: downtime(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
@@ -102,14 +111,26 @@ package struct MeasuredCauses {
     case .deployPartlyBlocked: blockedDeployments(row, figure, parts: .deployPartlyBlockedBy)
     case .podsMissingFor: longestMissingPods(figure)
     case .rollout, .rolloutInFault: rollout(row, figure)
-    case .lagMedian, .lagLongest: lag(row)
-    case .writeMedian, .writeTail, .writeMedianInFault, .writeTailInFault, .writeMedianAfter:
-      latency.breakdown(.write)
-    case .readMedian, .readTailInFault: latency.breakdown(.read)
-    case .updateMedian: latency.breakdown(.update)
-    case .keepAliveMedian: latency.breakdown(.keepAlive)
-    case .watchMedian: latency.breakdown(.watch)
+    case .lagLongest, .lagAmongOthers: lag(row)
     default: nil
+    }
+  }
+
+  private func breakdown(of quantity: ScoreQuantity, _ row: ScoreRow, _ figure: ScoreFigure)
+    -> Breakdown?
+  {
+    let latency = LatencyCauses(outcome: outcome, row: row, figure: figure)
+    return switch quantity {
+    case .call: CallCauses(outcome: outcome, row: row, figure: figure).breakdown
+    case .write: latency.breakdown(.write)
+    case .read: latency.breakdown(.read)
+    case .update: latency.breakdown(.update)
+    case .keepAlive: latency.breakdown(.keepAlive)
+    case .watch: latency.breakdown(.watch)
+    case .lag: lag(row)
+    // A federation's reads are stale for the same reason that its copies are late.
+    case .staleReads: outcome.hasFederation && !row.isNormal ? lag(row) : nil
+    case .serializableRead, .lookup: nil
     }
   }
 
@@ -229,10 +250,11 @@ package struct MeasuredCauses {
 
   private func lag(_ row: ScoreRow) -> Breakdown? {
     guard Overload(ofChangesIn: outcome) == nil else { return nil }
+    let transit = causeOfTransit(in: row)
     let parts = LagCause.allCases.compactMap { kind -> Breakdown.Part? in
       let share = outcome.total(.lagShare, filter: Labels(.kind, kind.rawValue))
       guard share > 0 else { return nil }
-      let cause = kind.cause(in: outcome)
+      let cause = kind == .transit ? transit : kind.cause(in: outcome)
       return .init(cause.text, cause, share)
     }
     guard var found = Breakdown(row, "replication lag", unit: .partsPerMillion, parts) else {
@@ -240,10 +262,19 @@ package struct MeasuredCauses {
     }
     // Every change spends time in transit, so a large part that only some have explains a peak
     // better.
-    let transit = LagCause.transit.cause(in: outcome).text
-    let rival = found.parts.indices.filter { found.parts[$0].cause.text != transit }
+    let rival = found.parts.indices.filter { found.parts[$0].cause != transit }
       .max { found.parts[$0].amount < found.parts[$1].amount }
     if !row.isNormal, let rival, found.parts[rival].amount * 4 >= found.total { found.main = rival }
     return found
+  }
+
+  /// Returns why changes spend their time on the way. If they take much longer in the fault than
+  /// before it, and that fault slows down links or disks, it is the reason.
+  private func causeOfTransit(in row: ScoreRow) -> RootCause {
+    let hasGrown = card.harms.contains { $0.isLag && $0.measured?.period == .fault }
+    let slowing: [(Setting, RootCause)] = [(.faultRTT, .slowLink), (.faultDiskDelay, .slowDisk)]
+    let faults = slowing.filter { outcome.settings[$0.0] != nil }
+    return hasGrown && !row.isNormal && faults.count == 1
+      ? faults[0].1 : LagCause.transit.cause(in: outcome)
   }
 }

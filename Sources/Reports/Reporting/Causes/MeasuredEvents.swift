@@ -72,6 +72,15 @@ struct MeasuredEvents {
     if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
       return Reason("because the pods of the bad version never become ready")
     }
+    if row == .catchUp, let queue = Bottleneck(in: outcome, waitingAtLeast: 100_000_000) {
+      return Reason(queue.cause, in: outcome)
+    }
+    // Only the fault tells the two periods apart.
+    if row.measured?.period == .fault, card.showsHarm(row), outcome.steps.isEmpty,
+      let fault = outcome.faults.common(\.clause), !fault.isEmpty
+    {
+      return Reason("because \(outcome.withoutProvider(fault))")
+    }
     guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
       return nil
     }
@@ -140,7 +149,7 @@ struct MeasuredEvents {
 
   /// The member that completes the quorum only during the fault; nil if writes are no slower then.
   private var newQuorum: String? {
-    guard card.harms.contains(.writeMedianInFault), outcome.clusters.count == 1,
+    guard card.showsHarm(.of(.write, .fault)), outcome.clusters.count == 1,
       worst(.leaderChanges) == 0
     else { return nil }
     let deciders = [RunPhase.normal, .fault].map {
@@ -167,6 +176,11 @@ struct MeasuredEvents {
       }
     }
     let sentences: [String?] = [
+      card.lagToDownCluster.map { lag in
+        let region = outcome.withoutProvider(lag.filter[.to] ?? "")
+        return "Changes for \(region) wait \(lag.isUnrecovered ? "at least" : "up to") "
+          + "\(PlainNumber.duration(lag.value ?? 0)) while its cluster is down."
+      },
       times(of: .fenced).map { _ in
         "A member cluster that loses contact with the hub stops its own workloads."
       },

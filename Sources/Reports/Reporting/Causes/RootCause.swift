@@ -16,6 +16,10 @@ package struct RootCause: Equatable {
     self.service = setting?.path() == setting?.rawValue ? "" : service
   }
 
+  /// The faults that slow down a link and a disk.
+  static var slowLink: RootCause { RootCause("the delay that the fault adds to a link", .faultRTT) }
+  static var slowDisk: RootCause { RootCause("the slowed-down disk", .faultDiskDelay) }
+
   /// Creates the cause behind an error that etcd or its client returned.
   init(error: String) {
     if error.contains("database space exceeded") {

@@ -11,10 +11,11 @@ extension Comparison {
   func json(_ judgements: [Judgement], exitCode: ExitCode, _ options: ReportOptions) -> String {
     let summary = ReportSummary(
       outcomes, judgements, price: options.pricePerGigabyte, prices: options.prices)
-    let verdict = summary.verdict()
+    let (verdict, winners) = (summary.verdict(), summary.headline.ranking.winners)
     let document: JSONNode = [
       "format": .string(Self.format),
       "answer": .strings(verdict.sentences + verdict.causes),
+      "winner": .string(winners.count == 1 ? outcomes[winners[0]].name : nil),
       "notes": .strings(summary.warnings),
       "interrupted": .bool(summary.interruption != nil),
       "tool": ResultFile.tool,

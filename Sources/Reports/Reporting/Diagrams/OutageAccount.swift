@@ -41,11 +41,12 @@ package struct OutageAccount {
     let statement = Statement(causes: causes, provider: outcome.regions.commonProvider)
     self.causes = causes
     let hasOutage = card.harms.contains { Harm.Kind(rawValue: $0.rawValue) != nil }
-    losses = ([ScoreRow.dataLoss, .lostWrites] + (hasOutage ? [] : [.lagLongest])).filter(
-      card.showsHarm
-    ).map {
-      VerdictLine($0, statement.claims(about: $0)[0]).brief
-    }
+    losses =
+      ([ScoreRow.dataLoss, .lostWrites] + (hasOutage ? [] : [.lagLongest, .lagAmongOthers])).filter(
+        card.showsHarm
+      ).map {
+        VerdictLine($0, statement.claims(about: $0)[0]).brief
+      }
     stages = causes.allBreakdowns.filter {
       $0.row == .apiDowntime && $0.isRecovery && $0.hasSeveralParts
     }.map(\.summary)
@@ -64,7 +65,7 @@ package struct OutageAccount {
             text: row.text(of: figure.value), hasEnded: !figure.isUnrecovered,
             affectsAllRequests: figure.affectsAllRequests,
             periods: record?.periods ?? [],
-            reason: claim.reason?.detailed, sentence: VerdictLine(row, claim).forms[0]))
+            reason: claim.reason?.detailed, sentence: VerdictLine(row, claim).text))
       }
     }
   }

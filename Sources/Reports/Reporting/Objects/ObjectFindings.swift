@@ -12,7 +12,7 @@ struct ObjectFindings {
     runs.flatMap { source in
       source.clauses.map { clause in
         var line = VerdictLine(source.name.isEmpty ? clause : "in \(source.name), \(clause)")
-        (line.need, line.isAboutStep) = (.wanted, true)
+        (line.need, line.isBeyondRows) = (.wanted, true)
         return line
       }
     }

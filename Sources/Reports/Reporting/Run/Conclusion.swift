@@ -1,30 +1,48 @@
+import FedsimResults
 import FedsimScorecards
 
 /// A sentence of a verdict.
 struct VerdictLine {
-  /// When a short verdict has the sentence. One that is wanted goes before the details of others.
-  enum Need { case wanted, optional, onlyWithNewCause }
+  /// When a short verdict has the sentence.
+  enum Need {
+    /// Always, with its cause or at least without.
+    case requiredWithCause, required
+    /// If there is room. One that is wanted goes before the details of others.
+    case wanted, optional
+    /// If there is room and no earlier sentence has its cause, because a row shows the rest.
+    case onlyWithNewCause
+  }
+
+  /// How much a sentence says, from the least.
+  enum Form: Int, CaseIterable { case bare, withCause, detailed }
 
   /// The row that it is about; nil if it is about none.
   let row: ScoreRow?
   let reason: Reason?
-  /// The sentence with its cause and setting, with only its cause, and with neither.
-  fileprivate(set) var forms: [String]
+  /// The clients whose figures it compares; nil if it compares none, or those of all regions.
+  let place: Labels?
+  /// The text of each form, and the form in which the sentence is shown.
+  private let texts: [String]
+  fileprivate var form: Form = .detailed
   /// The indexes of the designs that it is about.
   var designs: [Int] = [0]
   var need: Need = .onlyWithNewCause
   var isUnended: Bool = false
-  /// Whether it is about the request of a step, which no row shows.
-  var isAboutStep: Bool = false
+  /// Whether it is a finding that no row shows, such as one about the request of a step.
+  var isBeyondRows: Bool = false
 
   init(_ row: ScoreRow?, _ claim: Statement.Claim, opening: String = "", after: Reason? = nil) {
-    (self.row, reason) = (row, claim.reason)
-    let clause = opening + claim.clause
-    // A name such as "rtt=5ms" keeps its case.
-    let isName = clause.prefix { $0 != " " }.contains { $0 == "=" || $0.isNumber }
-    forms = [claim.reason?.detailed(after: after), claim.reason?.brief, nil].map {
-      (isName ? clause : clause.capitalizedFirst) + ($0.map { claim.link + $0 } ?? "") + "."
+    (self.row, reason, place) = (row, claim.reason, claim.place)
+    func sentence(_ clause: String, _ reason: String?) -> String {
+      let text = opening + clause + (reason.map { claim.link + $0 } ?? "") + "."
+      // A name such as "rtt=5ms" keeps its case.
+      let isName = text.prefix { $0 != " " }.contains { $0 == "=" || $0.isNumber }
+      return isName ? text : text.capitalizedFirst
     }
+    texts = [
+      sentence(claim.clause, nil), sentence(claim.clause, claim.reason?.brief),
+      sentence(claim.detailedClause ?? claim.clause, claim.reason?.detailed(after: after)),
+    ]
   }
 
   /// Creates a finding from a clause or a whole sentence.
@@ -33,8 +51,12 @@ struct VerdictLine {
     need = .optional
   }
 
-  var brief: String { forms[1] }
-  fileprivate var lengths: [Int] { forms.map { $0.split(separator: " ").count } }
+  var text: String { texts[form.rawValue] }
+  var brief: String { texts[Form.withCause.rawValue] }
+
+  fileprivate func wordCount(as form: Form?) -> Int {
+    form.map { texts[$0.rawValue].split(separator: " ").count } ?? 0
+  }
 }
 
 /// The verdict of a report.
@@ -55,7 +77,7 @@ struct Conclusion {
   var lead: String { lines[0] }
   var items: [String] { lines.dropFirst() + causes }
 
-  private var lines: [String] { alerts + findings.map { $0.forms[0] } }
+  private var lines: [String] { alerts + findings.map(\.text) }
 
   /// The list and the paragraph that follow the lead.
   var details: [ReportBlock] {
@@ -65,32 +87,42 @@ struct Conclusion {
   var blocks: [ReportBlock] { [.emphasized(lead)] + details }
 
   /// Returns those of `all` that say more than a row of the table, in at most `maxWords` words.
-  /// Only the causes of several harms that have not ended can take more.
+  /// Only what is required can take more: the first sentence and each harm that has not ended with
+  /// their causes, the users' downtime, and the prices.
   static func abridging(_ all: [VerdictLine]) -> [VerdictLine] {
-    var causes: Set<String?> = [nil]
-    var rest = all.enumerated().filter { index, finding in
-      let cause = finding.reason.map { $0.cause?.brief ?? $0.cause?.text ?? $0.brief }
-      return causes.insert(cause).inserted || index == 0 || finding.need != .onlyWithNewCause
-    }.map(\.element)[...]
-    let mayExceed = rest.count(where: \.isUnended) > 1
-    var (kept, words): ([VerdictLine], Int) = ([], 0)
-    while var next = rest.popFirst() {
-      let room = maxWords - words - rest.reduce(0) { $0 + ($1.isUnended ? $1.lengths[1] : 0) }
-      let wanted = rest.filter { $0.need == .wanted && !$0.isUnended }.map(\.lengths)
-      let isRequired = kept.isEmpty || next.isUnended || mayExceed && next.need == .wanted
-      // The most words for each of the sentence's forms, which leave room for those that follow.
-      let limits = [
-        isRequired && mayExceed ? .max : room - wanted.reduce(0) { $0 + $1[1] },
-        isRequired ? room : room - wanted.reduce(0) { $0 + $1[2] },
-        isRequired ? .max : next.need == .wanted ? room - wanted.reduce(0) { $0 + $1[2] } : 0,
-      ]
-      guard let form = limits.indices.first(where: { next.lengths[$0] <= limits[$0] }) else {
-        continue
-      }
-      words += next.lengths[form]
-      next.forms[0] = next.forms[form]
-      kept.append(next)
+    let findings = withoutRepetitions(all)
+    var forms: [VerdictLine.Form?] = findings.enumerated().map { index, finding in
+      if index == 0 || finding.isUnended || finding.need == .requiredWithCause { return .withCause }
+      return finding.need == .required ? .bare : nil
     }
-    return kept
+    func lengthen(_ index: Int, to form: VerdictLine.Form) {
+      var longer = forms
+      longer[index] = form
+      let words = zip(findings, longer).reduce(0) { $0 + $1.0.wordCount(as: $1.1) }
+      let isLonger = forms[index].map { $0.rawValue < form.rawValue } ?? true
+      if isLonger, words <= maxWords { forms = longer }
+    }
+    let preferred = findings.indices.filter { [.wanted, .required].contains(findings[$0].need) }
+    for index in preferred { lengthen(index, to: .bare) }
+    for index in preferred { lengthen(index, to: .withCause) }
+    for index in findings.indices {
+      lengthen(index, to: .withCause)
+      lengthen(index, to: .detailed)
+    }
+    return zip(findings, forms).compactMap { finding, form in
+      guard let form else { return nil }
+      var shortened = finding
+      shortened.form = form
+      return shortened
+    }
+  }
+
+  /// Returns the first finding, and the others that are needed for more than a known cause.
+  private static func withoutRepetitions(_ all: [VerdictLine]) -> [VerdictLine] {
+    var known: Set<String?> = [nil]
+    return all.enumerated().filter { index, finding in
+      let cause = finding.reason.map { $0.cause?.brief ?? $0.cause?.text ?? $0.brief }
+      return known.insert(cause).inserted || index == 0 || finding.need != .onlyWithNewCause
+    }.map(\.element)
   }
 }

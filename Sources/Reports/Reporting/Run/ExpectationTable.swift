@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimScorecards
 import FedsimText
 
 /// The expectations of one or more scenarios, with their limits and the measured values.
@@ -33,31 +34,50 @@ struct ExpectationTable {
     return [.only(.html, [.paragraph(note)]), .table(table), .lines(failureLines)]
   }
 
-  /// The label, the value, the limits and the verdict of each expectation of a single scenario.
-  var rows: [[Span]] {
+  /// One expectation on a first screen, or the two limits of a range.
+  struct Row {
+    var label: String
+    var actual: String
+    var limit: String
+    let verdict: String
+    let style: Style
+    /// The metric, if the expectation covers the whole run and is not relative to another figure.
+    let wholeRunMetric: Metric?
+
+    var cells: [Span] { [label, actual, limit, verdict].map { Span($0, style) } }
+  }
+
+  /// Returns the rows of a single scenario, whose metrics have the names of the rows of `card`.
+  func rows(namedAsIn card: Scorecard) -> [Row] {
     let items = outcomes.count > 1 ? [] : judgements.flatMap(\.items)
     // The expectations of steps stand beside their requests.
     let judged = items.filter { $0.verdict != .notJudged && $0.rule.answer == nil }
-    return judged.reduce(into: []) { rows, item in
-      let label = outcomes[0].withoutProvider(item.rule.subjectText(inWords: true))
-      var texts = item.figureTexts(frame.options.timeUnit, isRounded: !item.isUnmet)
-      if case .metric(let metric, let statistic) = item.rule.subject,
-        [.value, .max].contains(statistic),
-        item.rule.window == nil, item.rule.against == nil,
+    return judged.map { row(of: $0, card) }.reduce(into: []) { rows, row in
+      guard let last = rows.last, last.label == row.label, last.verdict == row.verdict else {
+        return rows.append(row)
+      }
+      if last.actual != row.actual { rows[rows.count - 1].actual += " to \(row.actual)" }
+      rows[rows.count - 1].limit += ", \(row.limit)"
+    }
+  }
+
+  private func row(of item: Judgement.Item, _ card: Scorecard) -> Row {
+    var texts = item.figureTexts(frame.options.timeUnit, isRounded: item.verdict != .failed)
+    var (wholeRunMetric, name): (Metric?, String?) = (nil, nil)
+    if case .metric(let metric, let statistic) = item.rule.subject {
+      wholeRunMetric = item.rule.window == nil && item.rule.against == nil ? metric : nil
+      let downtime = [ScoreRow.callDowntime, .apiDowntime].first { card[$0]?.metric == metric }
+      name = downtime.map { String($0.title.prefix { $0 != "," }) } ?? metric.entry.title
+      if wholeRunMetric != nil, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
         texts.actual += ", ongoing"
       }
-      let row = [label, texts.actual, texts.limit, item.verdictText.short].map {
-        Span($0, item.style)
-      }
-      // The two limits of a range share a row.
-      guard let last = rows.last, last[0] == row[0], last[3] == row[3] else {
-        return rows.append(row)
-      }
-      if last[1] != row[1] { rows[rows.count - 1][1].text += " to \(texts.actual)" }
-      rows[rows.count - 1][2].text += ", \(texts.limit)"
     }
+    return Row(
+      label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)), actual: texts.actual,
+      limit: texts.limit, verdict: item.verdictText.short, style: item.style,
+      wholeRunMetric: wholeRunMetric)
   }
 
   /// For each expectation that is not met, its value and where it is declared.
@@ -126,17 +146,18 @@ extension Judgement.Item {
 
 extension ExpectRule {
   /// What the rule is about: "client.write.latency p99, region=eu-west, 0 s to 60 s".
-  var subjectText: String { subjectText(inWords: false) }
+  var subjectText: String { subjectText(naming: nil) }
 
-  /// With `inWords`, a metric has its title, and a label only its value.
-  fileprivate func subjectText(inWords: Bool) -> String {
+  /// With a `name` for the metric, the text is in words, and a label has only its value.
+  fileprivate func subjectText(naming name: String?) -> String {
+    let inWords = name != nil
     var parts =
       switch subject {
       case .invariant(let name): ["invariant \(name)"]
       case .answer(let expected): [expected.request]
       case .metric(let metric, let statistic):
         [
-          (inWords ? metric.entry.title : metric.rawValue)
+          (name ?? metric.rawValue)
             + (statistic == .value ? "" : " \(statistic.rawValue)")
         ]
       }

@@ -52,7 +52,7 @@ package struct ReportSummary {
         alerts: alerts, findings: headline.findings,
         causes: further.filter { $0 != headline.findings[0].brief }, context: headline.context)
     }
-    let harms = headline.findings.filter { $0.row != nil || $0.isAboutStep }
+    let harms = headline.findings.filter { $0.row != nil || $0.isBeyondRows }
     let calm = headline.unharmed
     let more =
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm

@@ -139,9 +139,7 @@ package struct ScenarioReport: Exportable {
     guard !isComparison, !rows.isEmpty else { return [] }
     var table = ReportTable(
       "By region",
-      labels: rows.map {
-        $0.title + ($0.baseline != nil && $0 != .writeMedianAfter ? " (fault)" : "")
-      })
+      labels: rows.map { $0.title(namingPeriodsOf: outcome) })
     for region in outcome.regions.prefix(24) {
       let card = Scorecard(outcome, region: region)
       guard rows.contains(where: { card[$0] != nil }) else { continue }

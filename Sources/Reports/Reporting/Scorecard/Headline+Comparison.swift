@@ -8,50 +8,19 @@ extension Headline {
 
   /// Returns the findings, the most important first.
   var comparison: [VerdictLine] {
-    // A few requests of steps cannot rank designs, and without a load nothing else can.
-    if !objects.runs.isEmpty, table.latencies.isEmpty {
-      return table.harms.prefix(1).map { finding($0, worst(in: $0)) }
-    }
-    let isRanked = table.isComparable.normal && table.isComparable.failures
-    var winners = Array(table.cards.indices)
-    var (wins, prices): ([(row: ScoreRow, loser: Int)], [ScoreRow]) = ([], [])
-    // The designs that win the first row are told apart by the next row in which they differ.
-    // Money is the price of a design, and decides only if nothing else does.
-    let weighty = table.weightyDifferences
-    for row in weighty.filter({ $0 != .cost }) + weighty.filter({ $0 == .cost })
-    where isRanked && !table.best(in: row).isEmpty {
-      let remaining = winners.filter(table.best(in: row).contains)
-      if remaining.isEmpty {
-        prices.append(row)
-      } else if remaining != winners {
-        wins.append((row, worst(in: row, among: winners)))
-        winners = remaining
-      }
-    }
-    guard let row = wins.first?.row ?? (table.differences + table.harms + table.latencies).first
-    else { return [] }
-    let price = wins.isEmpty ? [] : price(of: winners[0], over: wins[0].loser, in: prices)
-    let opening =
-      !isRanked
-      ? "the designs have different \(table.isComparable.normal ? "faults" : "loads"), so none is "
-        + "ranked: "
-      : wins.isEmpty
-        ? "no design is clearly better: "
-        : "\(winners.map { names[$0] }.listed) \(winners.count > 1 ? "do" : "does") "
-          + (names.count > 2 ? "best" : "better")
-          + "\(prices.isEmpty ? "" : " on the \(row.subject)"): "
+    if hasOnlySteps { return table.harms.prefix(1).map { finding($0, table.worst(in: $0)) } }
+    var found = [lead].compactMap(\.self)
+    found += ranking.leads.dropFirst().map { finding($0.row, $0.loser) }
     let latency = table.latencies.first(where: table.differences.contains)
-    var found = [finding(row, worst(in: row), opening)]
-    found += wins.dropFirst().map { finding($0, $1) }
-    if let latency, !prices.contains(latency) {
-      found.append(finding(latency, worst(in: latency), need: .wanted))
+    if let latency, !ranking.prices.contains(latency) {
+      found.append(finding(latency, table.worst(in: latency), need: .wanted))
     }
-    found += price
+    found += ranking.winners.isEmpty ? whatIsShared : prices
     for row in table.harms {
       found += names.indices.filter { table.cards[$0].isUnended(row) }.map { finding(row, $0) }
     }
-    found += (table.harms.prefix(1) + weighty.prefix(3)).map {
-      finding($0, worst(in: $0))
+    found += (table.harms.prefix(1) + table.weightyDifferences.prefix(3)).map {
+      finding($0, table.worst(in: $0))
     }
     return found.reduce(into: []) { kept, next in
       let known = kept.filter { $0.row == next.row }.flatMap(\.designs)
@@ -59,25 +28,69 @@ extension Headline {
     }
   }
 
-  private func worst(in row: ScoreRow, among designs: [Int]? = nil) -> Int {
-    let designs = designs ?? Array(table.cards.indices)
-    let figures = designs.map { table.cards[$0][row] }
-    return designs[figures.firstIndex(of: figures.reduce(nil, ScoreFigure.worse)) ?? 0]
+  /// The first finding, which names the winners. Without any, it has the worst figure.
+  private var lead: VerdictLine? {
+    if let lead = ranking.leads.first {
+      let winners = ranking.winners.map { names[$0] }
+      let verb = (winners.count > 1 ? "do" : "does") + (names.count > 2 ? " best" : " better")
+      let merit = ranking.isTradeOff ? " on the \(lead.row.subject)" : ""
+      return finding(lead.row, lead.loser, "\(winners.listed) \(verb)\(merit): ")
+    }
+    let differing = table.isComparable.normal ? "faults" : "loads"
+    let opening =
+      table.isComparable.normal && table.isComparable.failures
+      ? "no design is clearly better: "
+      : "the designs have different \(differing), so none is ranked: "
+    let notable = table.differences.filter { $0 != .traffic } + table.harms
+    if notable.isEmpty, let design = isolatedDesigns.first { return isolation(of: design, opening) }
+    return (notable + table.latencies).first.map { finding($0, table.worst(in: $0), opening) }
   }
 
-  /// Returns the findings on what `winner` gives up: the `rows`, fresh data and money.
-  private func price(of winner: Int, over loser: Int, in rows: [ScoreRow]) -> [VerdictLine] {
-    let (card, cheapest) = (table.cards[winner], table.best(in: .cost))
-    let lags = card[.lagMedian] != nil && table.cards[loser][.lagMedian] == nil
+  /// The designs whose clusters share nothing, if the regions of another design do share objects.
+  private var isolatedDesigns: [Int] {
+    let isolated = outcomes.indices.filter { outcomes[$0].sharesNothing }
+    return isolated.count < outcomes.count ? isolated : []
+  }
+
+  private func isolation(of design: Int, _ opening: String = "") -> VerdictLine {
+    let clause = "the clusters share nothing, so none sees another's objects"
+    var found = VerdictLine(
+      nil, .init(clause: clause, reason: nil), opening: "\(opening)in \(names[design]), ")
+    (found.designs, found.need, found.isBeyondRows) = ([design], .required, true)
+    return found
+  }
+
+  /// The findings that tell clusters which share nothing from those which synchronize.
+  private var whatIsShared: [VerdictLine] {
+    guard !isolatedDesigns.isEmpty else { return [] }
+    let federation = table.cards.firstIndex { $0[.lagMedian] != nil }
+    return isolatedDesigns.map { isolation(of: $0) }
+      + (federation.map { [finding(.lagMedian, $0, need: .wanted)] } ?? [])
+  }
+
+  /// The findings on what the winners give up: shared objects, rows, fresh data and money.
+  private var prices: [VerdictLine] {
+    let (winner, loser) = (ranking.winners[0], ranking.leads[0].loser)
+    let lags = table.cards[winner][.lagMedian] != nil && table.cards[loser][.lagMedian] == nil
+    let cheapest = table.best(in: .cost)
     let isDearer = !table.isCostOfTraffic && !cheapest.isEmpty && !cheapest.contains(winner)
-    let all =
-      rows.filter { !lags || $0 != .staleReads } + (lags ? [.lagMedian] : [])
-      + (isDearer ? [.cost] : [])
-    return all.distinct.enumerated().map { index, row in
-      finding(
-        row, winner, index == 0 ? "the price is that " : "a further price is that ",
-        need: index == 0 ? .wanted : .optional)
+    // The lag is the reason for a federation's stale reads, and stands for them.
+    var rows = ranking.prices.filter { !lags || $0.measured?.quantity != .staleReads }
+    if lags, !outcomes[loser].sharesNothing { rows.append(.lagMedian) }
+    if isDearer { rows.append(.cost) }
+    var found = isolatedDesigns.filter(ranking.winners.contains).prefix(1).map {
+      isolation(of: $0, "the price is that ")
     }
+    var periods: [RunPhase?] = []
+    for row in rows.distinct {
+      let payer = ranking.winners.first { !table.best(in: row).contains($0) } ?? winner
+      let opening = found.isEmpty ? "the price is that " : "a further price is that "
+      let isFirstOfPeriod = row.measured != nil && !periods.contains(row.measured?.period)
+      let isRequired = found.isEmpty || isFirstOfPeriod
+      found.append(finding(row, payer, opening, need: isRequired ? .required : .optional))
+      periods.append(row.measured?.period)
+    }
+    return found
   }
 
   /// Returns the sentence on the figure of `design` in `row`, which also names the designs that
@@ -86,50 +99,64 @@ extension Headline {
     _ row: ScoreRow, _ design: Int, _ opening: String = "",
     need: VerdictLine.Need = .onlyWithNewCause
   ) -> VerdictLine {
-    let card = table.cards[design]
     let statement = Statement(causes: causes[design], provider: table.provider)
-    let claim = relativeClaim(row, design) ?? statement.claims(about: row)[0]
-    func cause(in design: Int) -> String? {
-      causes[design].reason(for: row)?.cause?.textWithSetting(in: outcomes[design])
-    }
-    let alike = names.indices.filter {
-      $0 != design && table.cards[$0].showsHarm(row)
-        && table.cards[$0][row]?.isEverywhere == card[row]?.isEverywhere
-        && (card[row]?.isEverywhere == true || table.cards[$0][row]?.region == card[row]?.region)
-        && table.lowest(in: row).contains($0) == table.lowest(in: row).contains(design)
-        && !row.isClearlyWorse(card[row]?.bound, than: table.cards[$0][row]?.bound)
-        && cause(in: $0) == cause(in: design)
-    }
+    let claim = relativeClaim(row, design, statement) ?? statement.claims(about: row)[0]
+    let alike = names.indices.filter { $0 != design && hasSameHarm($0, as: design, in: row) }
     let others = alike.isEmpty ? "" : ", much as in \(alike.map { names[$0] }.listed)"
     var found = VerdictLine(row, claim, opening: "\(opening)in \(names[design])\(others), ")
     (found.designs, found.need) = ([design] + alike, need)
-    found.isUnended = card.isUnended(row)
+    found.isUnended = table.cards[design].isUnended(row)
     return found
   }
 
+  private func hasSameHarm(_ other: Int, as design: Int, in row: ScoreRow) -> Bool {
+    guard table.cards[other].showsHarm(row), let own = table.cards[design].stated(row),
+      let theirs = table.cards[other].stated(row)
+    else { return false }
+    func cause(in design: Int) -> String? {
+      causes[design].reason(for: row)?.cause?.textWithSetting(in: outcomes[design])
+    }
+    let lowest = table.lowest(in: row)
+    return theirs.isEverywhere == own.isEverywhere
+      && (own.isEverywhere || theirs.region == own.region)
+      && lowest.contains(other) == lowest.contains(design)
+      && !row.isClearlyWorse(own.bound, than: theirs.bound) && cause(in: other) == cause(in: design)
+  }
+
   /// Returns the claim about a latency, the lag or the cost as it compares with the other designs.
-  private func relativeClaim(_ row: ScoreRow, _ design: Int) -> Statement.Claim? {
+  private func relativeClaim(_ row: ScoreRow, _ design: Int, _ statement: Statement)
+    -> Statement.Claim?
+  {
     let card = table.cards[design]
     guard let own = card[row]?.value else { return nil }
+    if let (figure, best, rival) = table.contrast(in: row, of: design) {
+      var claim = statement.claim(about: row, figure, against: best)
+      guard row == .writeMedian, let path = AverageWrite(outcomes[design], card) else {
+        return claim
+      }
+      let isRivalStretched = AverageWrite(outcomes[rival], table.cards[rival])?.isStretched == true
+      claim.reason = Reason(
+        path.isStretched && !isRivalStretched
+          ? "because Raft's messages cross regions" : "because of \(path.trips)")
+      return claim
+    }
     if row == .lagMedian, !card.showsHarm(row) {
       let peak = card.showsHarm(.lagLongest) ? card[.lagLongest]?.bound : nil
       let ending = peak.map { ", and at worst \(row.text(of: $0))" } ?? ""
       return .init(
         clause: "synchronizing a change takes \(row.text(of: own))\(ending)", reason: nil)
     }
-    guard let least = table.best(in: row).compactMap({ table.cards[$0][row]?.value }).min(),
+    guard row == .cost, !table.isCostOfTraffic,
+      let least = table.best(in: row).compactMap({ table.cards[$0][row]?.value }).min(),
       0 < least, least < own
     else { return nil }
-    if row == .cost, !table.isCostOfTraffic {
-      return .init(clause: "a month costs \(row.text(of: own - least)) more", reason: nil)
-    }
-    guard table.latencies.contains(row) else { return nil }
-    let factor = PlainNumber.number(partsPerMillion(own, of: least), per: 1_000_000)
-    let path = row == .writeMedian ? AverageWrite(outcomes[design], card) : nil
-    return .init(
-      clause: "the median \(row.title.prefix { $0 != "," }) takes \(factor) times as long",
-      reason: path.map {
-        Reason($0.isStretched ? "because Raft's messages cross regions" : "because of \($0.trips)")
-      } ?? causes[design].reason(for: row))
+    return .init(clause: "a month costs \(row.text(of: own - least)) more", reason: nil)
+  }
+}
+
+extension Outcome {
+  /// Whether the design has several clusters, and neither a federation nor GitOps joins them.
+  var sharesNothing: Bool {
+    clusters.count > 1 && !hasFederation && settings[.gitOpsTool] == nil
   }
 }

@@ -8,6 +8,8 @@ struct Headline {
   let table: ScorecardTable
   let causes: [MeasuredCauses]
   let objects: ObjectFindings
+  /// The winners of a comparison, and what they give up.
+  private(set) var ranking: Ranking = .undecided
   /// The findings, the most important first. There is at least one.
   private(set) var findings: [VerdictLine] = []
   /// The sentences on the faults, on what was not harmed and on normal operation.
@@ -15,13 +17,19 @@ struct Headline {
 
   var outcomes: [Outcome] { causes.map(\.outcome) }
 
+  /// Whether steps make the only requests. So few cannot rank designs, and nothing else can.
+  var hasOnlySteps: Bool { !objects.runs.isEmpty && table.latencies.isEmpty }
+
   /// Creates the sentences about the worst harms, and about every harm that has not ended.
   init(_ table: ScorecardTable, _ causes: [MeasuredCauses], _ objects: ObjectFindings) {
     (self.table, self.causes, self.objects) = (table, causes, objects)
+    if causes.count > 1, !hasOnlySteps, table.isComparable.normal, table.isComparable.failures {
+      ranking = Ranking(table)
+    }
     var clauses: [String]
     (findings, clauses) = causes.count > 1 ? (comparison, faults + clients + unharmed) : single
     // Only what happens to the requests of a load matters more than those of steps.
-    let isAboutLag = [.lagMedian, .lagLongest].contains(findings.first?.row)
+    let isAboutLag = findings.first?.row?.isLag == true
     let position = table.latencies.isEmpty || isAboutLag ? 0 : min(1, findings.count)
     findings.insert(contentsOf: objects.harms, at: position)
     if findings.isEmpty {
@@ -43,14 +51,17 @@ struct Headline {
     let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
     var findings: [VerdictLine] = []
 
-    for row in harms where chosen.contains(row) || card.isUnended(row) || row == .dataLoss {
-      for claim in statement.claims(about: row) {
-        findings.append(VerdictLine(row, claim, after: findings.last?.reason))
-        findings[findings.count - 1].isUnended = card.isUnended(row)
+    for row in harms
+    where chosen.contains(row) || card.isUnended(row) || row == .dataLoss || row == .callDowntime {
+      for (index, claim) in statement.claims(about: row).enumerated() {
+        var finding = VerdictLine(row, claim, after: findings.last?.reason)
+        finding.isUnended = card.isUnended(row)
+        if row == .callDowntime, index == 0 { finding.need = .requiredWithCause }
+        findings.append(finding)
       }
     }
-    let others = [ScoreRow.callMedian, .rollout, .lagMedian, .staleReads, .readMedian, .cost].filter
-    {
+    let summary = ScoreRow.allCases.filter { $0.isNormal && $0.has(.essential) } + [.readMedian]
+    let others = summary.filter {
       card[$0]?.value ?? 0 > 0 && !harms.contains($0) && !latency.contains($0)
     }
     let normal = beforeTheFault(
@@ -90,7 +101,9 @@ struct Headline {
   private var unharmedLoads: [String] {
     let rows: [ScoreRow] = [.callsFailed, .requestsFailed, .callDowntime, .apiDowntime]
     let figures = rows.map { row in table.cards.compactMap { $0[row]?.value } }
-    guard figures[0].allSatisfy({ $0 == 0 }) else { return [] }
+    guard figures[0].allSatisfy({ $0 == 0 }), !table.harms.contains(.requestsPending) else {
+      return []
+    }
     let scope = table.cards.count > 1 ? " in any of the designs" : ""
     if figures[0].count == table.cards.count { return ["none of the users' calls fails\(scope)"] }
     let target = table.cards.allSatisfy(\.lostClusters.isEmpty) ? "" : " to a remaining cluster"

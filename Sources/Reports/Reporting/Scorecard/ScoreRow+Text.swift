@@ -45,6 +45,16 @@ extension ScoreRow {
     }
   }
 
+  /// Returns the title for a table without headings, with `clients` after the name of what is
+  /// measured. If `outcome` has a fault, the title ends with the period that the row covers.
+  func title(of clients: String = "", namingPeriodsOf outcome: Outcome?) -> String {
+    let name = measured?.quantity.noun ?? String(title.prefix { $0 != "," })
+    let statistic = measured.map { ", \($0.statisticName)" } ?? String(title.dropFirst(name.count))
+    let period = measured?.period ?? (self == .traffic ? .normal : nil)
+    guard let period, let outcome, outcome.isDisturbed else { return name + clients + statistic }
+    return "\(name)\(clients)\(statistic) \(PeriodWords(outcome).label(of: period))"
+  }
+
   /// Returns one value in the unit that suits it.
   func text(of value: Int64?) -> String { texts(of: [value])[0] }
 }

@@ -18,8 +18,8 @@ extension ScorecardTable {
     return lowest(in: row)
   }
 
-  /// Returns the designs with the lowest figure in `row`, if that differs from another design's by
-  /// more than the margin and the spread between seeds.
+  /// Returns the designs with the lowest figure in `row`, if another design's is clearly worse. In
+  /// and after a fault, only the designs that answer their requests have a latency to rank.
   func lowest(in row: ScoreRow) -> [Int] {
     let figures = cards.enumerated().compactMap { index, card in
       card[row].map { (index: index, figure: $0) }
@@ -27,15 +27,12 @@ extension ScorecardTable {
     guard !row.has(.unranked),
       figures.filter({ $0.figure.value != nil }).map(\.figure.metric).distinct.count <= 1
     else { return [] }
-    let ranked = figures.filter { !fails(theWorkOf: row, $0.index) }.sorted {
+    let answered = figures.filter { !(row.isOfDisturbedPeriod && $0.figure.isUnanswered) }
+    let ranked = answered.filter { !fails(theWorkOf: row, $0.index) }.sorted {
       ($0.figure.bound ?? .max, $0.index) < ($1.figure.bound ?? .max, $1.index)
     }
     // A design counts as best only if all designs with a lower figure do, whatever its own spread.
-    let best = ranked.prefix {
-      let least = ranked[0].figure
-      return !row.isClearlyWorse(
-        $0.figure.bound, than: least.bound, spread: max($0.figure.spread, least.spread))
-    }
+    let best = ranked.prefix { !row.isClearlyWorse(figure: $0.figure, than: ranked[0].figure) }
     return best.count < ranked.count ? best.map(\.index).sorted() : []
   }
 
@@ -62,11 +59,14 @@ extension ScorecardTable {
     case .healthyNotReady, .healthyEvicted:
       return isClearlyWorse(in: .deployBlocked, atLeast: 60_000_000_000)
     case .cost where !isCostOfTraffic: return false
-    case .writeMedianAfter: break
+    case _ where row.isOfDisturbedPeriod: break
     // The rows of normal operation end at a fault.
     default: guard row.isNormal, !isDisturbed else { return false }
     }
-    return [.callsFailed, .requestsFailed].contains { isClearlyWorse(in: $0, atLeast: 50_000) }
+    // A p99 is already low if the slowest hundredth of the requests fails.
+    let share: Int64 = row.isOfDisturbedPeriod && row.measured?.isTail == true ? 5_000 : 50_000
+    let failures: [ScoreRow] = [.callsFailed, .requestsFailed, .requestsFailedInFault]
+    return failures.contains { isClearlyWorse(in: $0, atLeast: share) }
   }
 
   /// Returns how much more severe `row` is in the worst design than in the one with the lowest
@@ -78,7 +78,8 @@ extension ScorecardTable {
   }
 
   /// The rows in which the designs differ, the most serious difference first. A second figure of a
-  /// failure is among them only if it favors other designs than the main one.
+  /// failure is among them only if it favors other designs than the main one. So is a latency that
+  /// a fault has not harmed, beside that of normal operation.
   var differences: [ScoreRow] {
     guard cards.count > 1 else { return [] }
     let rows = Scorecard.rankedRows.filter { row in
@@ -90,15 +91,17 @@ extension ScorecardTable {
       }
       // A design that cannot deploy at all has clusters that cannot.
       if row == .deployPartlyBlocked, lowest(in: .deployBlocked) == low { return false }
-      return row.declaration.main.map { Set(lowest(in: $0)).isDisjoint(with: low) } ?? true
+      let isUnchanged = row.isOfDisturbedPeriod && !cards.contains { $0.showsHarm(row) }
+      let repeated = [row.declaration.main, isUnchanged ? row.baseline : nil].compactMap(\.self)
+      return repeated.allSatisfy { Set(lowest(in: $0)).isDisjoint(with: low) }
     }
     return Scorecard.ordered(rows, by: gap)
   }
 
   /// The differences that count for the choice: those that are not much smaller than the first, and
-  /// those that decide among the designs which are best in that.
+  /// those that decide among the designs which are best in that. No user notices traffic.
   var weightyDifferences: [ScoreRow] {
-    let all = differences
+    let all = differences.filter { $0 != .traffic }
     guard let first = all.first else { return [] }
     var leaders = self
     leaders.cards = lowest(in: first).map { cards[$0] }
@@ -118,5 +121,42 @@ extension ScorecardTable {
       let values = cards.compactMap({ $0[row]?.value }).range
     else { return false }
     return values.upperBound / 3 >= values.lowerBound / 2
+  }
+
+  /// Returns the design among `designs`, or among all, that has the worst figure in `row`.
+  func worst(in row: ScoreRow, among designs: [Int]? = nil) -> Int {
+    let designs = designs ?? Array(cards.indices)
+    let harmed = designs.filter { row.isOfDisturbedPeriod && cards[$0].showsHarm(row) }
+    let candidates = harmed.isEmpty ? designs : harmed
+    let figures = candidates.map { cards[$0].stated(row) }
+    return candidates[figures.firstIndex(of: figures.reduce(nil, ScoreFigure.worse)) ?? 0]
+  }
+
+  /// Returns a figure of `design` in a derived row, and that of the same clients in the best
+  /// design, which is `rival`. The clients are in its worst region, and call the service that it
+  /// slows most.
+  func contrast(in row: ScoreRow, of design: Int) -> (
+    own: ScoreFigure, best: ScoreFigure, rival: Int
+  )? {
+    let leaders = best(in: row)
+    guard let label = row.measured?.quantity.regionLabel, !leaders.contains(design),
+      let worst = cards[design][row],
+      let rival = leaders.min(by: { cards[$0][row]?.value ?? 0 < cards[$1][row]?.value ?? 0 }),
+      let lowest = cards[rival][row]
+    else { return nil }
+    let services = cards[design].figuresByPlace(of: row).filter {
+      $0.filter[.load] != nil && $0.filter[label] == worst.filter[label]
+    }
+    if services.isEmpty, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
+    let pairs = (services.isEmpty ? [worst] : services).compactMap { figure in
+      cards[design].figure(row, at: figure.place).flatMap { own in
+        cards[rival].figure(row, at: figure.place).map { (own: own, best: $0, rival: rival) }
+      }
+    }
+    func excess(_ own: ScoreFigure, _ best: ScoreFigure) -> Int64 {
+      (own.value ?? 0) &- (best.value ?? .max)
+    }
+    return pairs.filter { excess($0.own, $0.best) > 0 }
+      .max { excess($0.own, $0.best) < excess($1.own, $1.best) }
   }
 }

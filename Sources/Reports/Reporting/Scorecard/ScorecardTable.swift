@@ -185,10 +185,7 @@ extension ScorecardTable {
 
 extension ScoreRow {
   /// The latencies with which a summary can begin, in order of preference.
-  static let leadingLatencies: [ScoreRow] = [
-    .writeMedian, .callMedian, .updateMedian, .readMedian, .serializableReadMedian, .lookupMedian,
-    .keepAliveMedian, .watchMedian,
-  ]
+  static let leadingLatencies: [ScoreRow] = ([.writeMedian] + latencies).distinct
 
   /// What a scenario may leave out, with the rows that would show it.
   fileprivate static let topics: [(name: String, rows: [ScoreRow])] = [

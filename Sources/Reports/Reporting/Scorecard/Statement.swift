@@ -7,10 +7,14 @@ import FedsimText
 package struct Statement {
   /// A clause about one figure or outage, and its cause.
   package struct Claim {
-    let clause: String
-    package let reason: Reason?
+    var clause: String
+    package var reason: Reason?
     /// The words between the two, which can limit the reason to one region.
     var link: String = ", "
+    /// The clause with the two figures behind its ratio; nil if it has no ratio.
+    var detailedClause: String?
+    /// The clients whose figures it compares, which a table beside it must show.
+    var place: Labels?
   }
 
   let causes: MeasuredCauses
@@ -29,15 +33,19 @@ package struct Statement {
 
   /// Returns whether the clause of another row gives the figure of `row` too.
   func isPartOfAnother(_ row: ScoreRow) -> Bool {
-    row == .callsFailedInOutage && card.showsHarm(.callDowntime)
-      || row == .podsDown && card.showsHarm(.podsMissingFor)
+    switch row {
+    case .callsFailedInOutage: card.showsHarm(.callDowntime)
+    case .podsDown:
+      card.showsHarm(.podsMissingFor)
         && card[row]?.filter[.service] == card[.podsMissingFor]?.filter[.service]
+    default: card.isCoveredByLongestDelay(row)
+    }
   }
 
   /// Returns the clause about `row`, which must have a figure.
   func clause(about row: ScoreRow) -> String {
     if row == .callDowntime, let outage = card.mainCallOutage { return clause(about: outage) }
-    guard let figure = card[row] else { preconditionFailure("\(row) has no figure") }
+    guard let figure = card.stated(row) else { preconditionFailure("\(row) has no figure") }
     if figure.isUnanswered {
       let place = figure.region.map {
         figure.isEverywhere ? " in every region" : " in \(shortName($0))"
@@ -87,6 +95,34 @@ package struct Statement {
       return isNeeded || claim.reason != nil && !known.contains(claim.reason?.cause)
     }
     return [first] + new.prefix(2).map(\.claim)
+  }
+
+  /// Returns the claim that sets a `figure` of a derived row against the same clients' figure in a
+  /// better design. A usual latency that is several times as long is given as that multiple.
+  func claim(about row: ScoreRow, _ figure: ScoreFigure, against best: ScoreFigure) -> Claim {
+    precondition(row.measured != nil, "\(row) has no figures by place")
+    let (own, other) = (row.text(of: figure.value), row.text(of: best.value))
+    func clause(_ value: String, contrast: String) -> String {
+      var phrasing = Phrasing(
+        figure, value: value, region: figure.region.map(shortName), in: outcome)
+      phrasing.scope = scope(of: row, figure)
+      (phrasing.scope.contrast, phrasing.scope.endsWithPeriod) = (contrast, outcome.isDisturbed)
+      return row.declaration.clause(phrasing)
+    }
+    let isOfService = figure.filter[.load] != nil
+    var claim = Claim(
+      clause: clause(own, contrast: " against \(other)"),
+      reason: isOfService ? reason(causes.breakdown(of: row, figure)) : causes.reason(for: row),
+      place: figure.isEverywhere ? nil : figure.place)
+    // The ratio is that of the rounded figures, so that a reader can check it.
+    guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,
+      let high = ParsedQuantity(own)?.value, let low = ParsedQuantity(other)?.value, low > 0,
+      high >= 2 * low
+    else { return claim }
+    let factor = "\(PlainNumber.number(Int64(high / low * 1_000), per: 1_000)) times as long"
+    claim.detailedClause = clause(factor, contrast: " (\(own) against \(other))")
+    claim.clause = clause(factor, contrast: "")
+    return claim
   }
 
   /// Returns the claim about one outage of users.
@@ -164,12 +200,16 @@ package struct Statement {
   private func clause(about outage: CallOutage, isLocal: Bool = false) -> String {
     var scope = Phrasing.Scope()
     let place = isLocal ? " in \(region(of: outage))" : place(of: outage)
-    // The table has the highest share, and outages that are alike share their sentence.
-    let share = card.callOutages.filter { isAlike($0, outage) }.compactMap(\.share).max()
-    let isEverywhere = place == Self.everywhere
-    scope.share = (isEverywhere ? share : outage.share).map(PlainNumber.share)
-    scope.isMajority = (isEverywhere ? share : outage.share) ?? 0 > 500_000
-    scope.place = load(of: outage) + place
+    let users = load(of: outage)
+    // Outages that are alike share their sentence. It has their highest share, as the table does.
+    let covered = card.callOutages.filter {
+      let isLocal = users.isEmpty && region(of: $0) == region(of: outage)
+      return isAlike($0, outage) && (place == Self.everywhere || isLocal)
+    }
+    let share = (covered + [outage]).compactMap(\.share).max()
+    scope.share = share.map(PlainNumber.share)
+    scope.isMajority = share ?? 0 > 500_000
+    scope.place = users + place
     return clause(.callDowntime, outage.downtime, scope)
   }
 
@@ -245,6 +285,11 @@ package struct Statement {
       if parts.contains(where: { $0[.kind] == Blocker.regionCutOff.rawValue }) {
         scope.owner = outcome.clusters.count == 1 ? "at least one region" : nil
       }
+    case .lagAmongOthers: scope.place = " outside \(card.struckRegions.map(shortName).listed)"
+    case _ where row.measured != nil:
+      scope.owner = outcome.service(of: figure)
+      let before = card.harmfulChanges(in: row).first { $0.figure == figure }?.before
+      scope.contrast = before.map { " instead of \(row.text(of: $0.value))" }
     default: break
     }
     return scope

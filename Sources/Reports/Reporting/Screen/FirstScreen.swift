@@ -28,12 +28,19 @@ package struct FirstScreen {
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
     (self.report, self.summary, self.frame) = (report, summary, frame)
     verdict = summary.verdict(isBrief: true)
-    table = ScreenTable(summary, featured: verdict.findings.compactMap(\.row))
+    table = ScreenTable(summary, findings: verdict.findings)
     checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
     (objects, requests) = (StripChart(summary.objects, frame), RequestTable(summary.objects))
     // The strips of named objects already show how long replication takes.
     let chart = StoryChart(report.shown, summary.causes)
-    story = chart?.isLag == true && !summary.objects.isEmpty ? nil : chart
+    story = chart?.topic == .delay(.syncLag) && !summary.objects.isEmpty ? nil : chart
+  }
+
+  /// Whether the worst harm is that requests become slow. Pictures of healthy ones would mislead.
+  private var isAboutSlowdown: Bool { story?.topic == .latency }
+
+  private var expectations: [ExpectationTable.Row] {
+    checks.rows(namedAsIn: summary.table.cards[0])
   }
 
   /// The strips and requests of named objects for a web page or Markdown.
@@ -42,12 +49,12 @@ package struct FirstScreen {
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
     ReportBlock.paragraphs([stages, call]) + write
-      + table.blocks(count: max(8, table.essentialCount), without: nil, expectations: checks.rows)
+      + table.blocks(count: max(8, table.essentialCount), without: nil, expectations: expectations)
   }
 
   /// The screen with as many extras as fit, in the order of their importance.
   var blocks: [ReportBlock] {
-    let (expectations, write, latency) = (checks.rows, write, latency)
+    let (expectations, write, latency) = (expectations, write, latency)
     let strips = latency?.lines(in: frame) ?? []
     let charts = (0...2).map { story?.lines(ofFirst: $0, in: frame) ?? [] }
     let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
@@ -71,10 +78,13 @@ package struct FirstScreen {
       var all: [ReportBlock] = [
         .paragraph(question), .group(objects.blocks(ofFirst: 1 + count(.object))),
         .group(requests.blocks(limit: Self.leastRequests + count(.request))),
-        .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
       ]
-      all += [.group(count(.write) > 0 ? write : [])]
-      all += [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
+      let usual: [ReportBlock] = [
+        .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
+        .group(count(.write) > 0 ? write : []),
+      ]
+      let harm: [ReportBlock] = [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
+      all += story?.topic.isOutage == false ? harm + usual : usual + harm
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
       var verdict = verdict
       verdict.findings = Array(verdict.findings.prefix(1 + count(.finding)))
@@ -106,10 +116,13 @@ package struct FirstScreen {
     }
   }
 
-  /// The first latency in which designs differ, or that a fault raises without an outage.
+  /// The first latency in which designs differ, or one that a fault raises and no story shows.
   private var latency: LatencyStrips? {
+    guard report.isComparison || !isAboutSlowdown else { return nil }
     let all = summary.table
-    let slowed = story == nil ? all.harms.filter { $0.baseline != nil && $0.has(.unranked) } : []
+    let slowed = all.harms.filter {
+      story == nil && $0.isOfDisturbedPeriod && $0.unit == .nanoseconds
+    }
     let row = (slowed + all.latencies).first { row in
       let bounds = all.cards.compactMap { $0[row] }.map(\.bound)
       return !report.isComparison
@@ -123,15 +136,20 @@ package struct FirstScreen {
 
   /// The diagram of the slowest write that distance explains.
   private var write: [ReportBlock] {
+    guard !isAboutSlowdown else { return [] }
     let columns = table.columns.first?.label == .cluster ? table.columns : table.designs
     let slowest = columns.sorted {
       $0.card[.writeMedian]?.value ?? 0 > $1.card[.writeMedian]?.value ?? 0
     }
     for column in slowest {
       guard let path = AverageWrite(column.outcome, column.card) else { continue }
-      let period = latency?.row.isNormal == false ? " before the fault" : ""
+      let period =
+        column.outcome.isDisturbed ? " \(PeriodWords(column.outcome).label(of: .normal))" : ""
+      let isSlow = column.card[.writeMedian]?.value ?? 0 > MeasuredCauses.slowLatency
       let subject = column.name.isEmpty ? "writes are" : "\(column.name) is"
-      return path.blocks(title: "Why \(subject) slow: \(path.subject)\(period)", in: frame)
+      let owner = column.name.isEmpty ? "" : " in \(column.name)"
+      let topic = isSlow ? "Why \(subject) slow" : "Where the time goes\(owner)"
+      return path.blocks(title: "\(topic): \(path.subject)\(period)", in: frame)
     }
     return []
   }
@@ -147,7 +165,7 @@ package struct FirstScreen {
 
   /// The parts of a single scenario's slow call; empty if the verdict gives its only part.
   private var call: String {
-    guard !report.isComparison,
+    guard !report.isComparison, !isAboutSlowdown,
       let found = summary.causes[0].allBreakdowns.first(where: { $0.row == .callMedian }),
       found.hasSeveralParts || !summary.table.harms.isEmpty
     else { return "" }

@@ -27,8 +27,9 @@ struct LatencyStrips {
     func aligned(_ texts: [String]) -> String { texts.map { $0.paddedLeft(to: 9) }.joined() }
     let (axis, head) = (LogAxis(covering: ends), aligned(["median", "p99"]))
     let plot = TerminalPlot(frame, left: columns.map(\.name), right: [head])
+    let words = PeriodWords(columns[0].outcome)
     let period =
-      !row.isNormal ? " in the fault" : columns[0].outcome.isDisturbed ? ", undisturbed" : ""
+      columns[0].outcome.isDisturbed ? " \(words.label(of: row.measured?.period ?? .normal))" : ""
     let scope =
       figures.allSatisfy { $0.region == nil } ? "" : isPooled ? ", all regions" : ", worst region"
     let title = "\(metric.entry.title.capitalizedFirst)\(period)\(scope) (log scale)"

@@ -7,11 +7,19 @@ import FedsimSimKernel
 struct ScreenColumn {
   private static let maxCount: Int = 5
 
-  let name: String
+  var name: String
   @Indirect var outcome: Outcome
   var card: Scorecard
   /// The label by which a scenario is divided; nil for a whole one.
   var label: LabelName?
+
+  /// Returns the designs of a comparison under their `columnNames`, with the title for those.
+  static func titled(_ designs: [ScreenColumn]) -> (title: String, columns: [ScreenColumn]) {
+    let (key, names) = designs.map(\.outcome).columnNames
+    var columns = designs
+    for index in columns.indices { columns[index].name = names[index] }
+    return (key.map { "by \($0)" } ?? "", columns)
+  }
 
   /// Returns the parts of a single scenario with their title, or the worst ones if there are many.
   static func parts(of outcome: Outcome, _ whole: Scorecard) -> (

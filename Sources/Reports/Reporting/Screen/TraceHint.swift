@@ -52,5 +52,5 @@ extension Scorecard {
   }
 
   /// The index of the run that the charts show.
-  var shownRun: Int { (firstOutage ?? harms.first).flatMap { self[$0]?.worstRun } ?? 0 }
+  var shownRun: Int { (firstOutage ?? harms.first).flatMap { stated($0)?.worstRun } ?? 0 }
 }

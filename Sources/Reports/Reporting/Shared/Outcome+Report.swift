@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimScorecards
 import FedsimStatistics
 import FedsimText
 
@@ -69,9 +70,15 @@ extension Outcome {
 
   /// Returns whether the time that `metric` measures had not ended with some run.
   func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
-    hasData(
-      .unrecovered, filter: filter.with(kind: (metric == .convergence ? .syncLag : metric).rawValue)
-    )
+    // Results before 0.7 have only the second kind of mark.
+    let outage = metric == .convergence ? .syncLag : metric
+    return runs.contains { !$0.unfinished(metric, filter).isEmpty }
+      || hasData(.unrecovered, filter: filter.with(kind: outage.rawValue))
+  }
+
+  /// Returns the service whose calls `figure` measures; nil if it does not tell services apart.
+  func service(of figure: ScoreFigure) -> String? {
+    figure.filter[.load].flatMap { settings[.calledService, of: $0] }
   }
 
   /// Returns the sum of a scalar metric over all runs.
@@ -129,6 +136,16 @@ extension [Outcome] {
       words = words.map { [Substring](sharesFirst ? $0.dropFirst() : $0.dropLast()) }
     }
     return words.map { $0.joined(separator: "-") }
+  }
+
+  /// The names in charts and tables. More than two variants of one setting have only their values,
+  /// so that they fit side by side, and `key` names that setting.
+  var columnNames: (key: String?, names: [String]) {
+    let parts = shortNames.map { $0.split(separator: "=").map(String.init) }
+    guard count > 2, parts.allSatisfy({ $0.count == 2 }), let key = parts.common({ $0[0] }) else {
+      return (nil, shortNames)
+    }
+    return (key, parts.map { $0[1] })
   }
 
   /// The name and the layout of each scenario of a comparison.

@@ -19,6 +19,9 @@ extension Plan {
       recordSetting(key, times.map { durationText($0.nanoseconds) })
     }
     recordSetting(.electionTimeout, groups.map(\.electionTimeout))
+    let stretched = groups.filter { Set($0.members.map(\.region)).count > 1 }
+    let unpinned = stretched.filter { $0.preferredLeader == nil && $0.preferredLeaderRegion == nil }
+    recordSetting(.hasRandomLeader, unpinned.map { _ in "true" })
     recordSetting(.etcdPreset, groups.map(\.preset))
     recordSetting(.requestCPU, groups.map(\.machine.request))
     recordSetting(
@@ -181,6 +184,9 @@ extension Plan {
         !load.mix.contains(where: { [.watch, .lease].contains($0.operation) })
       else { continue }
       all[.closedLoopClients, of: load.name] = "\(count)"
+      all[.loadPeriod, of: load.name] = load.during.map {
+        [$0.start, $0.end].map { "\($0.nanoseconds)ns" }.joined(separator: "..")
+      }
     }
     // With one service that users call, its name would only lengthen a sentence.
     for load in callers where Set(callers.map(\.service)).count > 1 {

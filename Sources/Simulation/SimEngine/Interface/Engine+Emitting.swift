@@ -24,6 +24,8 @@ public enum EngineObservation: Sendable {
 
   /// An amount to add to a counter. Adding zero makes the counter appear in the result.
   indirect case count(Metric, Labels, Int64)
+  /// An amount to add to a counter of one phase.
+  indirect case countInPhase(Metric, Labels, Int64, RunPhase)
   /// A value to add to a distribution.
   indirect case sample(Metric, Labels, Int64)
   indirect case timeline(TimelineEvent)

@@ -19,14 +19,28 @@ public struct RunRecords: Sendable {
   package private(set) var downtimes: [Downtime] = []
   private var counters: [MetricSeriesKey: Int64] = [:]
   private var distributions: [MetricSeriesKey: Histogram] = [:]
+  /// The times so far of what the end of the run has cut short.
+  private var cutShort: [MetricSeriesKey: Histogram] = [:]
+  /// Whether the run is over, so that the durations which are still sampled have been cut short.
+  public var isClosing: Bool = false
 
   public init() {}
 
   /// Adds `amount` to a counter, which starts at zero.
   public mutating func count(
-    _ metric: Metric, _ labels: Labels, _ amount: Int64, window: ExpectRule.Window? = nil
+    _ metric: Metric, _ labels: Labels, _ amount: Int64, window: ExpectRule.Window? = nil,
+    phase: RunPhase? = nil
   ) {
-    counters[MetricSeriesKey(metric: metric, labels: labels, window: window), default: 0] += amount
+    let key = MetricSeriesKey(metric: metric, labels: labels, window: window, phase: phase)
+    counters[key, default: 0] += amount
+  }
+
+  /// Records that something which `metric` measures has lasted for `age` when the run ends.
+  public mutating func markCutShort(
+    _ metric: Metric, _ labels: Labels, age: SimDuration, window: ExpectRule.Window? = nil
+  ) {
+    let key = MetricSeriesKey(metric: metric, labels: labels, window: window)
+    cutShort[key, default: Histogram()].record(age.nanoseconds)
   }
 
   /// Records that an outage which `metric` measures has lasted for `age` when the run ends.
@@ -57,12 +71,15 @@ public struct RunRecords: Sendable {
   ) {
     let key = MetricSeriesKey(metric: metric, labels: labels, window: window, phase: phase)
     distributions[key, default: Histogram()].record(value)
+    guard isClosing, phase == nil, metric.entry.unit == .duration else { return }
+    markCutShort(metric, labels, age: SimDuration(nanoseconds: value), window: window)
   }
 
   /// Adds the metrics and violations of `other`, whose series must differ from these.
   public mutating func merge(_ other: RunRecords) {
     metrics += other.sortedMetrics() + other.sortedMetrics(ofPhases: true)
     downtimes += other.downtimes
+    cutShort.merge(other.cutShort) { own, _ in own }
     for violation in other.violations { addViolation(violation) }
   }
 
@@ -109,7 +126,9 @@ public struct RunRecords: Sendable {
   public func sortedMetrics(ofPhases: Bool = false) -> [MetricRecord] {
     // Each series occurs once, so the sort makes the order of the dictionaries irrelevant.
     var all = self
-    for (key, value) in counters { all.add(key.labels, [key.metric: value], window: key.window) }
+    for (key, value) in counters {
+      all.add(key.labels, [key.metric: value], window: key.window, phase: key.phase)
+    }
     for (key, histogram) in distributions {
       all.add(key.metric, key.labels, histogram, window: key.window, phase: key.phase)
     }
@@ -120,5 +139,42 @@ public struct RunRecords: Sendable {
       guard let first = a.window else { return b.window != nil }
       return b.window.map { first < $0 } ?? false
     }
+  }
+
+  /// Returns the records for `SeedResult.cutShort`: what was marked as such, and every total to
+  /// which an outage that has not ended still adds.
+  public func cutShortMetrics() -> [MetricRecord] {
+    var marked = self
+    for record in sortedMetrics() {
+      for (metric, labels) in Self.totals(stillGrowingWith: record) {
+        let age = record.metric == .unrecovered ? record.value.scalar ?? 0 : 0
+        marked.markCutShort(metric, labels, age: SimDuration(nanoseconds: age))
+      }
+    }
+    var all = RunRecords()
+    for (key, ages) in marked.cutShort {
+      if key.metric.entry.kind == .scalar {
+        all.add(key.labels, [key.metric: ages.max], window: key.window)
+      } else {
+        all.add(key.metric, key.labels, ages, window: key.window)
+      }
+    }
+    return all.sortedMetrics()
+  }
+
+  /// Returns the scalars that grow while the outage lasts which `record` marks as not recovered.
+  private static func totals(stillGrowingWith record: MetricRecord) -> [(Metric, Labels)] {
+    guard record.metric == .unrecovered || record.metric == .stillBlockedBy else { return [] }
+    let naming: LabelName = record.metric == .unrecovered ? .kind : .from
+    guard let outage = record.labels[naming].flatMap(Metric.init) else { return [] }
+    let related: [Metric] =
+      switch outage {
+      case .unserved: [.outage, .outageDowntime]
+      case .syncLag: [.convergence]
+      case .capacityLostFor: [.capacityShortFor]
+      default: []
+      }
+    let labels = Labels(record.labels.pairs.filter { $0.name != naming })
+    return ([outage] + related).filter { $0.entry.kind == .scalar }.map { ($0, labels) }
   }
 }

@@ -36,10 +36,18 @@ struct WatchObserver: Sendable {
     var pending: Int64 = 0
     /// The delays since the write was due and since it was committed, by writing region and window.
     var delays: [[(total: Histogram, sinceCommit: Histogram)]]
+    /// The delays since the write was due, by writing region and phase.
+    var delaysByPhase: [[Histogram]]
+
+    func labels(from writer: Int, _ plan: Plan) -> Labels {
+      let place = plan.labels(cluster: cluster, from: writer, to: region)
+      return load.map { place.adding(.load, $0) } ?? place
+    }
   }
 
   /// The number of events that took each route.
   private(set) var routes: [WriteToWatcherPath: Int64] = [:]
+  private(set) var longestDelay: LongestDelays
   /// The watchers. The checker is nil until a watcher has started, and while it is lost.
   private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
     []
@@ -51,6 +59,7 @@ struct WatchObserver: Sendable {
 
   init(_ context: ClientContext) {
     (windows, isByLoad) = (Windows(context.engine.plan), context.engine.plan.needsMetricsByLoad)
+    longestDelay = LongestDelays(context.engine.plan)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
     for load in context.loads where load.plan.mix.contains(where: { $0.operation == .watch }) {
       let group = context.engine.groups[load.cluster]
@@ -63,7 +72,8 @@ struct WatchObserver: Sendable {
       tallies.append(
         WatchMeasurements(
           cluster: load.cluster, region: load.plan.region, load: isByLoad ? load.plan.name : nil,
-          delays: delays))
+          delays: delays,
+          delaysByPhase: delays.map { _ in RunPhase.allCases.map { _ in Histogram() } }))
     }
     tallies = tallies.ordered { $0.cluster < $1.cluster }
   }
@@ -165,7 +175,9 @@ struct WatchObserver: Sendable {
       origin.intended >= engine.measuredFrom
     else { return }
     let (load, commit) = (watchers[watcher].load, origin.commit)
-    recordDelay(of: origin, from: writer.load, to: watcher, until: engine.now, engine.plan)
+    recordDelay(
+      of: origin, from: engine.plan.loads[writer.load].region, to: watcher, until: engine.now,
+      in: engine.phase(ofRequestFrom: origin.intended))
     let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
     let parts = LatencySplit.parts(
       of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
@@ -179,13 +191,15 @@ struct WatchObserver: Sendable {
   }
 
   private mutating func recordDelay(
-    of origin: ChangeLog.Origin, from writer: LoadIndex, to watcher: Int, until end: SimTime,
-    _ plan: Plan
+    of origin: ChangeLog.Origin, from region: Int, to watcher: Int, until end: SimTime,
+    in phase: RunPhase
   ) {
-    let (tally, region) = (watchers[watcher].tally, plan.loads[writer].region)
+    let (tally, delay) = (watchers[watcher].tally, end - origin.intended)
+    tallies[tally].delaysByPhase[region][phase.index].record(delay.nanoseconds)
+    longestDelay.record(delay, to: tallies[tally].region, madeAt: origin.intended)
     let sinceCommit = end - min(origin.commit.committed, end)
     for window in windows.all.indices where windows.contain(origin.intended, window) {
-      tallies[tally].delays[region][window].total.record((end - origin.intended).nanoseconds)
+      tallies[tally].delays[region][window].total.record(delay.nanoseconds)
       tallies[tally].delays[region][window].sinceCommit.record(sinceCommit.nanoseconds)
     }
   }
@@ -208,11 +222,26 @@ struct WatchObserver: Sendable {
         tallies[watcher.tally].pending += 1
         // An event that has only just left says nothing about the delay yet.
         guard end - origin.intended >= OutageMeter.shortestOutage else { continue }
-        recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
+        let source = engine.plan.loads[writer.load].region
+        recordDelay(
+          of: origin, from: source, to: index, until: end,
+          in: engine.phase(ofRequestFrom: origin.intended))
+        let labels = tallies[watcher.tally].labels(from: source, engine.plan)
+        markCutShort(origin, labels, at: end, in: &results)
         let region = engine.plan.regions[tallies[watcher.tally].region].name
         results.markUnrecovered(
           .watchDelay, Labels([.init(.to, region)]), age: end - origin.intended)
       }
+    }
+  }
+
+  private func markCutShort(
+    _ origin: ChangeLog.Origin, _ labels: Labels, at end: SimTime, in results: inout RunRecords
+  ) {
+    let sinceCommit = end - min(origin.commit.committed, end)
+    for (index, window) in windows.all.enumerated() where windows.contain(origin.intended, index) {
+      results.markCutShort(.watchDelay, labels, age: end - origin.intended, window: window)
+      results.markCutShort(.watchCommitDelay, labels, age: sinceCommit, window: window)
     }
   }
 
@@ -234,8 +263,10 @@ struct WatchObserver: Sendable {
     }
     for tally in tallies {
       for (from, delays) in tally.delays.enumerated() {
-        let place = engine.plan.labels(cluster: tally.cluster, from: from, to: tally.region)
-        let labels = Labels(place.pairs + (tally.load.map { [.init(.load, $0)] } ?? []))
+        let labels = tally.labels(from: from, engine.plan)
+        for (phase, delay) in zip(RunPhase.allCases, tally.delaysByPhase[from]) {
+          results.add(.watchDelay, labels, delay, phase: phase)
+        }
         for (window, delay) in zip(windows.all, delays) {
           results.add(.watchDelay, labels, delay.total, window: window)
           results.add(.watchCommitDelay, labels, delay.sinceCommit, window: window)

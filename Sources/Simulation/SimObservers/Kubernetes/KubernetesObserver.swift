@@ -226,7 +226,7 @@ struct KubernetesObserver: Sendable {
 
   /// Closes the measurements that are in progress at `end`, and returns all records.
   mutating func finish(at end: SimTime, _ engine: Engine) -> RunRecords {
-    recorder.now = end
+    recorder.close(at: end)
     rollouts.finish(&recorder) { [pods] in pods.obstacle(to: $0, at: end) }
     pods.finish(&recorder)
     nodePool.finish(&recorder)
@@ -240,6 +240,9 @@ struct KubernetesObserver: Sendable {
     for kind in ManagerKind.allCases
     where end - (lastRenewals[kind] ?? .zero) > plan.settings.election(of: kind).leaseDuration {
       recordTimeWithoutManager(kind)
+      let labels = recorder.labels([.kind: kind.rawValue])
+      recorder.records.markCutShort(
+        .managerLeaderless, labels, age: end - (lastRenewals[kind] ?? .zero))
     }
     let milliseconds = max(1, (end - min(engine.measuredFrom, end)).nanoseconds / 1_000_000)
     for (kind, (count, bytes)) in zip(APIObject.kindNames, writes) {

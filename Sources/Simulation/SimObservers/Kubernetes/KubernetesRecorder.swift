@@ -38,6 +38,9 @@ struct KubernetesRecorder: Sendable {
         + others.map { .init($0, $1) })
   }
 
+  /// Ends the run, so that the durations which are still sampled count as cut short.
+  mutating func close(at end: SimTime) { (now, records.isClosing) = (end, true) }
+
   func name(ofRegion region: Int) -> String { regions[region] }
 
   /// Adds `amount` to a counter. Adding zero makes the counter appear in every window.

@@ -1,9 +1,10 @@
 import FedsimPlans
 import FedsimResults
+import FedsimSimClients
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// Adds up where the calls of each load spend their time before the first fault.
+/// Adds up where the calls of each load spend their time in each phase of the run.
 struct CallLegs: Sendable {
   private struct Times: Sendable {
     var entry: SimDuration = .zero
@@ -15,29 +16,34 @@ struct CallLegs: Sendable {
   private let serviceCount: Int
   /// The region of each place.
   private let regions: [Int]
+  private let loadCount: Int
+  /// The attempts by slot, which is phase * `loadCount` + load.
   private var attempts: [Int64]
-  /// The times by load * `serviceCount` + service.
+  /// The times by slot * `serviceCount` + service.
   private var times: [Times]
 
   init(_ plan: Plan, _ network: CallNetwork) {
     regions = network.places.map(\.region)
     serviceCount = plan.services.count
-    attempts = plan.loads.map { _ in 0 }
-    times = Array(repeating: Times(), count: plan.loads.count * serviceCount)
+    loadCount = plan.loads.count
+    attempts = Array(repeating: 0, count: RunPhase.allCases.count * loadCount)
+    times = Array(repeating: Times(), count: attempts.count * serviceCount)
   }
 
-  private func counts(_ call: CallAttempt, _ engine: Engine) -> Bool {
-    !engine.disruptions.hasOccurred && call.began >= engine.measuredFrom
+  /// Returns the slot of `call`; nil if it is not measured.
+  private func slot(of call: CallAttempt, _ engine: Engine) -> Int? {
+    guard call.began >= engine.measuredFrom else { return nil }
+    return engine.phase(ofRequestFrom: call.began).index * loadCount + call.load.number
   }
 
   mutating func recordEnd(of call: CallAttempt, _ engine: Engine) {
-    if counts(call, engine) { attempts[call.load.number] += 1 }
+    if let slot = slot(of: call, engine) { attempts[slot] += 1 }
   }
 
   /// Adds `time` to a `leg` of the service that has `call`.
   mutating func add(_ time: SimDuration, to leg: CallLeg, of call: CallAttempt, _ engine: Engine) {
-    guard counts(call, engine) else { return }
-    let index = call.load.number * serviceCount + call.server.service
+    guard let slot = slot(of: call, engine) else { return }
+    let index = slot * serviceCount + call.server.service
     switch leg {
     case .entry: times[index].entry += time
     case .hop:
@@ -50,14 +56,17 @@ struct CallLegs: Sendable {
   /// Reports the mean time of each leg that has any.
   func finish(_ engine: Engine) {
     for (index, own) in times.enumerated() where attempts[index / serviceCount] > 0 {
-      let (load, service) = index.quotientAndRemainder(dividingBy: serviceCount)
+      let (slot, service) = index.quotientAndRemainder(dividingBy: serviceCount)
+      let (phase, load) = (RunPhase.allCases[slot / loadCount], slot % loadCount)
       let labels = engine.plan.labels(region: engine.plan.loads[load].region)
         .adding(.load, engine.plan.loads[load].name)
         .adding(.service, engine.plan.services[service].name)
       func report(_ time: SimDuration, _ leg: CallLeg, _ labels: Labels) {
         guard time > .zero else { return }
+        let (labels, mean) = (labels.with(kind: leg.rawValue), time.nanoseconds / attempts[slot])
         engine.emit(
-          .count(.callLeg, labels.with(kind: leg.rawValue), time.nanoseconds / attempts[load]))
+          phase == .normal
+            ? .count(.callLeg, labels, mean) : .countInPhase(.callLeg, labels, mean, phase))
       }
       report(own.entry, .entry, labels)
       report(own.commit, .commit, labels)

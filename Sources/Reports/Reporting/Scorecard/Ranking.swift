@@ -1,0 +1,60 @@
+import FedsimResults
+import FedsimScorecards
+
+/// Which designs of a comparison do best, by which rows, and what they give up.
+struct Ranking {
+  /// A row in which the winners are ahead, and the design that is furthest behind there.
+  struct Lead {
+    let row: ScoreRow
+    let loser: Int
+  }
+
+  /// The indexes of the best designs; empty if none is clearly better than another.
+  private(set) var winners: [Int] = []
+  /// The rows that decide, the most serious first.
+  private(set) var leads: [Lead] = []
+  /// The rows in which another design is clearly better than the winners: all that weigh against
+  /// the first lead, and at least one of each period in which there are any.
+  private(set) var prices: [ScoreRow] = []
+  /// Whether a price is so high that a user could reasonably choose another design.
+  private(set) var isTradeOff: Bool = false
+
+  /// A ranking without a winner.
+  static let undecided: Ranking = Ranking()
+
+  private init() {}
+
+  /// Ranks the designs of `table`, which must have the same load and faults.
+  init(_ table: ScorecardTable) {
+    precondition(table.isComparable.normal && table.isComparable.failures, "an unfair comparison")
+    var remaining = Array(table.cards.indices)
+    // The designs that win the first row are told apart by the next row in which they differ.
+    // Money is the price of a design, and decides only if nothing else does.
+    let weighty = table.weightyDifferences
+    for row in weighty.filter({ $0 != .cost }) + weighty.filter({ $0 == .cost }) {
+      let best = table.best(in: row)
+      let ahead = remaining.filter(best.contains)
+      if ahead.isEmpty, !best.isEmpty {
+        prices.append(row)
+      } else if !ahead.isEmpty, ahead != remaining {
+        leads.append(Lead(row: row, loser: table.worst(in: row, among: remaining)))
+        remaining = ahead
+      }
+    }
+    guard !leads.isEmpty else { return }
+    (winners, isTradeOff) = (remaining, !prices.isEmpty)
+    addPricesOfPeriods(in: table)
+  }
+
+  /// Adds the most serious row of each period that has no price yet, in which a winner is behind.
+  private mutating func addPricesOfPeriods(in table: ScorecardTable) {
+    for row in table.differences {
+      guard let period = row.measured?.period,
+        !prices.contains(where: { $0.measured?.period == period })
+      else { continue }
+      let best = table.best(in: row)
+      let isBehind = winners.contains { !best.contains($0) && table.cards[$0][row]?.value != nil }
+      if !best.isEmpty, isBehind { prices.append(row) }
+    }
+  }
+}

@@ -1,0 +1,186 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+// The rows that show the figures of the scorecard.
+extension ScreenTable {
+  /// Returns the rows of a screen for one of the scorecard, with those of the `featured` clients.
+  func rows(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
+    guard let worst = table.cards.map({ $0[row] }).reduce(nil, ScoreFigure.worse) else { return [] }
+    guard designs.count == 1 else { return rowsByPlace(of: row, featuring: featured) }
+    let changes = mainChanges(of: row)
+    guard changes.isEmpty else { return changes.map(periodRow) }
+    let parts = columns.map { $0.card[row] }
+    guard let part = parts.reduce(nil, ScoreFigure.worse), row != .regionsDown,
+      columns[0].divides(worst.metric)
+    else { return rowsByPlace(of: row, featuring: []) }
+    let isHealthy = row.isNormal && !table.cards[0].showsHarm(row)
+    let partsShowWorst =
+      (worst.value, worst.bound) == (part.value, part.bound)
+      || isHealthy && !row.isClearlyWorse(worst.bound, than: part.bound)
+    guard partsShowWorst else { return rowsByPlace(of: row, featuring: []) }
+    let isMixed = parts.contains { $0?.region != nil && $0?.isEverywhere == false }
+    return [self.row(row, parts, clients: isMixed ? " \(row.preposition) the worst region" : "")]
+  }
+
+  /// Returns the rows of a single scenario's further regions and services that `row` harms.
+  func rowsOfOtherChanges(in row: ScoreRow) -> [Row] {
+    guard designs.count == 1 else { return [] }
+    return table.cards[0].harmfulChanges(in: row).prefix(Self.placeLimit).map(periodRow)
+  }
+
+  /// Returns a single scenario's main changes in `row`. A healthy row of normal operation has those
+  /// of the later periods, because their rows show its figure too.
+  private func mainChanges(of row: ScoreRow) -> [PeriodChange] {
+    let card = table.cards[0]
+    guard row.isNormal, !card.showsHarm(row) else { return card.mainChanges(in: row) }
+    return ScoreRow.allCases.filter { $0.baseline == row }.flatMap(card.mainChanges)
+  }
+
+  /// Returns the figures of the clients of `change` in each period.
+  private func periodRow(_ change: PeriodChange) -> Row {
+    let (card, usual) = (table.cards[0], change.row.baseline ?? change.row)
+    let cells = RunPhase.allCases.map { period -> Span in
+      let row = ScoreRow.allCases.first {
+        $0.measured?.period == period && ($0.baseline ?? $0) == usual
+      }
+      guard let row,
+        let figure = card.figuresByPlace(of: row).first(where: { $0.filter == change.figure.filter }
+        )
+      else { return Span("-", .faint) }
+      let isHarm = card.harmfulChanges(in: row).contains { $0.figure == figure }
+      return Span(row.texts(ofFigures: [figure])[0], isHarm ? .harm : .plain)
+    }
+    // Other regions may send other kinds of request.
+    var placed = change.figure
+    if columns.first?.label == .region { placed.region = placed.region ?? placed.filter[.region] }
+    let cluster = placed.filter[.cluster].map { " (\($0))" } ?? ""
+    let clients = clients(of: placed, in: change.row) + cluster
+    return Row(
+      label: label(of: change.row, [change.figure], clients: clients, namesPeriod: false),
+      cells: cells, layout: .byPeriod, metric: change.figure.metric, source: change.row)
+  }
+
+  /// Returns rows for the clients that fare worst in some design. Where that would take too many,
+  /// the last row has each design's worst region.
+  private func rowsByPlace(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
+    var merged = table.cards[0]
+    for card in table.cards.dropFirst() { merged.addFailures(of: card) }
+    var places = (featured + merged.mainChanges(in: row).map(\.figure.place)).distinct
+    var shown = places.map { figures(of: row, at: $0) }
+    var hidden: [ScoreFigure] {
+      table.cards.indices.compactMap { design in
+        guard let own = table.cards[design][row] else { return nil }
+        let isShown = shown.contains {
+          $0[design].map { !row.isClearlyWorse(own.bound, than: $0.bound) } ?? false
+        }
+        return isShown ? nil : own
+      }
+    }
+    while let next = hidden.reduce(nil, ScoreFigure.worse), let region = next.region,
+      !next.isEverywhere, places.count < Self.placeLimit - 1
+    {
+      let place = row.measured == nil ? Labels(.region, region) : next.place
+      guard !places.contains(place) else { break }
+      places.append(place)
+      shown.append(figures(of: row, at: place))
+    }
+    let found = zip(places, shown).compactMap { place, figures -> Row? in
+      guard var sample = figures.compactMap(\.self).first else { return nil }
+      if row.measured == nil { sample.region = place[.region] }
+      return self.row(row, figures, clients: clients(of: sample, in: row))
+    }
+    return hidden.isEmpty ? found : found + [rowOfWorstRegions(row)]
+  }
+
+  /// Returns each design's figure of `row` for the clients at `place`.
+  private func figures(of row: ScoreRow, at place: Labels) -> [ScoreFigure?] {
+    designs.map {
+      row.measured == nil
+        ? Scorecard($0.outcome, region: place[.region])[row] : $0.card.figure(row, at: place)
+    }
+  }
+
+  private func rowOfWorstRegions(_ row: ScoreRow) -> Row {
+    let figures = table.cards.map { $0[row] }
+    if row == .lagAmongOthers {
+      let struck = table.cards.flatMap(\.struckRegions).distinct.map(shortName)
+      return self.row(row, figures, clients: " outside \(struck.listed)")
+    }
+    let regional = figures.compactMap(\.self).filter { $0.region != nil }
+    let place = regional.allSatisfy(\.isEverywhere) ? "each region" : "the worst region"
+    let isByService = row.measured != nil && figures.contains { $0?.filter[.load] != nil }
+    let service = isByService ? " to the slowest service" : ""
+    return self.row(
+      row, figures, clients: service + (regional.isEmpty ? "" : " \(row.preposition) \(place)"))
+  }
+
+  private func shortName(_ region: String) -> String {
+    String(region.trimmingPrefix(table.provider))
+  }
+
+  /// Returns the words for the service, the source and the region of `figure`, as in " to pay in
+  /// eu-west-1"; empty if it has none.
+  private func clients(of figure: ScoreFigure, in row: ScoreRow) -> String {
+    let service = row.measured == nil ? nil : designs[0].outcome.service(of: figure)
+    let parts: [(preposition: String, name: String?)] = [
+      ("to", service), ("from", figure.filter[.from].map(shortName)),
+      (row.preposition, figure.region.map(shortName)),
+    ]
+    return parts.compactMap { preposition, name in name.map { " \(preposition) \($0)" } }.joined()
+  }
+
+  private func label(
+    of row: ScoreRow, _ figures: [ScoreFigure?], clients: String, namesPeriod: Bool = true
+  ) -> String {
+    let services = figures.filter { $0?.value != 0 }.compactMap { $0?.filter[.service] }.distinct
+    let owners = services.isEmpty ? "" : " (\(services.joined(separator: " or ")))"
+    let disturbed = namesPeriod ? designs.first { $0.outcome.isDisturbed }?.outcome : nil
+    var label = row.title(of: owners + clients, namingPeriodsOf: disturbed).replacing(
+      ", total", with: "")
+    if row == .cost { label = table.title(of: row) }
+    if row.isLag {
+      label = label.replacing(/^replication lag( of the others)?/, with: "change synchronized")
+    }
+    let isKubectl = figures.contains { $0?.metric == .apiWrite || $0?.metric == .apiRead }
+    return isKubectl ? "kubectl \(label)" : label
+  }
+
+  private func row(_ row: ScoreRow, _ figures: [ScoreFigure?], clients: String) -> Row {
+    let isPooled = figures.count == 1 && columns.first?.label == .cluster
+    let cells = figures.enumerated().map { index, figure -> Span in
+      guard let figure else { return cellWithoutFigure(of: row, design: index) }
+      var card = table.cards[designs.count > 1 ? index : 0]
+      card[row] = figure
+      let isHarm =
+        row.isOfDisturbedPeriod
+        ? card.harmfulChanges(in: row).contains { $0.figure.filter.matches(figure.place) }
+        : card.showsHarm(row)
+      return Span(row.texts(ofFigures: [figure], as: .compactCell)[0], isHarm ? .harm : .plain)
+    }
+    return Row(
+      label: label(of: row, figures, clients: clients) + (isPooled ? ", all clusters" : ""),
+      cells: cells, layout: cells.count > 1 ? .byColumn : .whole,
+      metric: figures.compactMap { $0?.metric }.first, source: row)
+  }
+
+  /// Returns the cell of a design that has no figure. One cluster needs no replication.
+  private func cellWithoutFigure(of row: ScoreRow, design: Int) -> Span {
+    if designs.count == 1 || table.cards[design][row] != nil { return Span("-", .faint) }
+    let outcome = designs[design].outcome
+    if row.isLag, outcome.sharesNothing { return Span("never") }
+    guard row.isLag, outcome.clusters.count == 1 else { return Span("not simulated", .faint) }
+    let requests = outcome.runs.flatMap(\.objects).flatMap(\.requests)
+    let hasOutage =
+      table.cards[design].showsHarm(.apiDowntime) || requests.contains { $0.error != nil }
+    let isServed = row.isNormal || row == .lagAmongOthers || !hasOutage
+    return Span(isServed ? "at once" : "no answer")
+  }
+}
+
+extension ScoreRow {
+  /// The word before the region of a figure: changes go to a region, and requests are made in it.
+  fileprivate var preposition: String {
+    (baseline ?? self).measured?.quantity.regionLabel == .to ? "to" : "in"
+  }
+}

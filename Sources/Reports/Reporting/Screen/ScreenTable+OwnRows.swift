@@ -1,0 +1,102 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimStatistics
+import FedsimText
+
+// The rows that the scorecard lacks: those of a scenario's own steps and loads, and of discovery.
+extension ScreenTable {
+  var ownRows: [Row] {
+    let recovery: [Metric] = [.convergence, .federationResyncs, .watchResumes, .watchRelists]
+    let metrics: [Metric] = [.conflicts, .lostUpdateRatio] + (designs.count > 1 ? [] : recovery)
+    let others = metrics.compactMap { worst($0.entry.title, $0) }
+    return stepRows + rateRows + others + discoveryRows
+  }
+
+  private var stepRows: [Row] {
+    let rollouts = values(.load, of: .rolloutPods)
+    // A single rollout has a row of the scorecard.
+    let shownRollouts = rollouts.prefix(hasOwnSteps && rollouts.count > 1 ? 4 : 0)
+    let kinds = values(.kind, of: .stepTime).filter { !$0.hasSuffix("Deployment") }.prefix(4)
+    return shownRollouts.compactMap { worst("step \($0)", .rolloutTime, Labels(.load, $0)) }
+      + kinds.compactMap { worst("step \($0), longest", .stepTime, Labels(.kind, $0)) }
+  }
+
+  /// The rate of each closed loop, which is a result and not a setting.
+  private var rateRows: [Row] {
+    let requests = RequestKind.allCases.map(\.metric)
+    let loops = requests.flatMap { values(.load, of: $0) }.distinct.filter { load in
+      designs.contains { $0.outcome.settings[.closedLoopClients, of: load] != nil }
+    }
+    return loops.prefix(3).compactMap { load in
+      let metric = requests.first { values(.load, of: $0).contains(load) } ?? .writeLatency
+      let periods = designs.map { $0.outcome.period(ofLoad: load) }
+      let period = (periods.common(\.self) ?? nil).map { ", \(PlainNumber.range($0.from, $0.to))" }
+      let label = "successes per second\(loops.count > 1 ? " of \(load)" : "")\(period ?? "")"
+      return row(label, of: metric) { $0.successRate(ofLoad: load).map(Overload.rateText) }
+    }
+  }
+
+  private var discoveryRows: [Row] {
+    let label = "changed endpoints discovered, longest"
+    let unchanged = row(label, of: .discoveryLag) {
+      $0.value(.endpointChanges, .value).present.max() == 0 ? "no change" : nil
+    }
+    let dead =
+      worst("dead endpoint called for", .callsToDeadFor)
+      ?? worst("dead endpoint returned for", .resolveWrongFor)
+    var discovered = worst(label, .discoveryLag) ?? (dead == nil ? unchanged : nil)
+    discovered?.source = .lagTail
+    return [discovered, dead].compactMap(\.self)
+  }
+
+  private func values(_ label: LabelName, of metric: Metric) -> [String] {
+    designs.flatMap { $0.outcome.labelValues(label, of: metric) }.distinct
+  }
+
+  /// Returns a row with the highest value of `metric` in any seed; nil if that is always zero.
+  private func worst(_ label: String, _ metric: Metric, _ filter: Labels = .none) -> Row? {
+    row(label, of: metric) { outcome in
+      if metric == .rolloutTime, outcome.total(.rolloutsUnfinished, filter: filter) > 0 {
+        return "unfinished"
+      }
+      let ending = outcome.isOngoing(metric, filter) ? ", ongoing" : ""
+      return outcome.value(metric, .max, filter: filter).present.max().map {
+        Quantity(metric.entry.unit).plainText($0) + ending
+      }
+    }
+  }
+
+  private func row(_ label: String, of metric: Metric, _ text: (Outcome) -> String?) -> Row? {
+    let isDivided = metric != .convergence && columns.first?.divides(metric) == true
+    let texts = (isDivided ? columns : designs).map { text($0.outcome) }
+    guard texts.contains(where: { $0 ?? "none" != "none" }) else { return nil }
+    return Row(
+      label: label, cells: texts.map { Span($0 ?? "-") },
+      layout: texts.count > 1 ? .byColumn : .whole, metric: metric)
+  }
+}
+
+extension Outcome {
+  /// Returns the time in which a closed loop runs; nil if that is the whole run.
+  fileprivate func period(ofLoad load: String) -> ExpectRule.Window? {
+    let ends = settings[.loadPeriod, of: load]?.split(separator: "..").compactMap {
+      Int64($0.prefix(while: \.isNumber))
+    }
+    guard let ends, ends.count == 2 else { return nil }
+    return ExpectRule.Window(from: ends[0], to: min(ends[1], duration))
+  }
+
+  /// Returns the successes of `load` in thousandths per second of the measured time in which it
+  /// runs; nil if it has none.
+  fileprivate func successRate(ofLoad load: String) -> Int64? {
+    let period = period(ofLoad: load)
+    let time = runs.reduce(Int64(0)) { total, run in
+      let start = max(measurementStart(of: run), period?.from ?? 0)
+      return total &+ max(0, min(run.endTime, period?.to ?? .max) &- start)
+    }
+    let count = RequestKind.allCases.reduce(0) {
+      $0 &+ histogram($1.metric, filter: Labels(.load, load)).count
+    }
+    return count > 0 ? partsPerMillion(count, of: time / 1_000_000) : nil
+  }
+}

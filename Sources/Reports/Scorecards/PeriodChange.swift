@@ -1,0 +1,98 @@
+import FedsimResults
+
+/// A latency or the stale reads in or after a fault, beside the same clients' figure before it.
+package struct PeriodChange: Equatable, Sendable {
+  package let row: ScoreRow
+  /// The figure before the fault; nil if these clients had none.
+  package let before: ScoreFigure?
+  package let figure: ScoreFigure
+  private let measured: ScoreRow.Measured
+
+  init(_ row: ScoreRow, from before: ScoreFigure?, to figure: ScoreFigure) {
+    guard let measured = row.measured, !row.isNormal, figure.value != nil else {
+      preconditionFailure("\(row) has no figure of a disturbed period")
+    }
+    (self.row, self.before, self.figure, self.measured) = (row, before, figure, measured)
+  }
+
+  private var value: Int64 { figure.value ?? 0 }
+  private var usual: Int64 { before?.value ?? 0 }
+  var growth: Int64 { value &- usual }
+
+  /// Whether the change harms users. A median must grow by a third, and by more than its sampling
+  /// error. A p99 must double, and be ten times as high as the least harmful median. Without an
+  /// earlier figure, only a time of a second or more is a harm.
+  var isHarm: Bool {
+    guard let before else { return row.unit == .nanoseconds && value >= 1_000_000_000 }
+    let least = measured.quantity.leastHarm
+    guard !measured.isTail else { return value >= 10 * least && value / 2 > usual }
+    return value >= least && growth > usual / 3 && figure.exceedsSamplingError(of: before)
+  }
+
+  /// Whether the median latency of requests has doubled and grown by 10 ms, for whatever reason.
+  var isDoubled: Bool {
+    measured.quantity.isRequest && !measured.isTail && before != nil && growth > usual
+      && growth >= measured.quantity.leastHarm
+  }
+}
+
+extension Scorecard {
+  /// Returns the harmful changes in `row`, the largest first.
+  package func harmfulChanges(in row: ScoreRow) -> [PeriodChange] {
+    guard row.isOfDisturbedPeriod, self[row] != nil else { return [] }
+    return changes.filter { $0.row == row && $0.isHarm }.sorted { $0.growth > $1.growth }
+  }
+
+  /// Returns the changes in `row` that a short report must show: the largest harmful one, and the
+  /// highest median that has doubled.
+  package func mainChanges(in row: ScoreRow) -> [PeriodChange] {
+    let largest = harmfulChanges(in: row).prefix(1)
+    let doubled = changes.filter { $0.row == row && $0.isDoubled }
+    guard let highest = doubled.max(by: { $0.figure.value ?? 0 < $1.figure.value ?? 0 }),
+      !largest.contains(highest)
+    else { return Array(largest) }
+    return largest + [highest]
+  }
+
+  /// Returns whether the harm of a longest delay says all that `row` would: it has the p99 of that
+  /// delay in a fault, or the same maximum among fewer clusters.
+  package func isCoveredByLongestDelay(_ row: ScoreRow) -> Bool {
+    if row == .lagAmongOthers {
+      return showsHarm(.lagLongest) && self[row]?.value == self[.lagLongest]?.value
+    }
+    guard let measured = row.measured, measured.isTail, !row.isNormal else { return false }
+    let longest: [ScoreRow] = row.isLag ? [.lagLongest, .lagAmongOthers] : [.watchLongest]
+    return !measured.quantity.isRequest && longest.contains(where: showsHarm)
+  }
+
+  /// The longest lag, if it is no harm only because it was to a cluster that was down.
+  package var lagToDownCluster: ScoreFigure? {
+    guard let figure = self[.lagLongest], figure.excused > 0, !showsHarm(.lagLongest),
+      let region = figure.filter[.to], struckRegions.contains(region)
+    else { return nil }
+    return figure.value ?? 0 >= 1_000_000_000 ? figure : nil
+  }
+
+  /// Returns the figure of `row` of which reports speak. That is the one of the clients whom a
+  /// fault has slowed most, although others may always be slower.
+  package func stated(_ row: ScoreRow) -> ScoreFigure? {
+    harmfulChanges(in: row).first?.figure ?? self[row]
+  }
+
+  /// Returns the figures of `row` in this scorecard and in `other`. If a fault slows requests down
+  /// in only one of the two, the other figure is that of the same clients.
+  package func figures(of row: ScoreRow, and other: Scorecard) -> (ScoreFigure?, ScoreFigure?) {
+    let (own, theirs) = (
+      harmfulChanges(in: row).first?.figure, other.harmfulChanges(in: row).first?.figure
+    )
+    return (
+      own ?? theirs.flatMap { figure(row, at: $0.place) } ?? self[row],
+      theirs ?? own.flatMap { other.figure(row, at: $0.place) } ?? other[row]
+    )
+  }
+
+  /// Returns the figure of a derived row for the clients that `place` names exactly.
+  package func figure(_ row: ScoreRow, at place: Labels) -> ScoreFigure? {
+    figuresByPlace(of: row).filter { $0.place == place }.reduce(nil, ScoreFigure.worse)
+  }
+}

@@ -1,0 +1,154 @@
+import FedsimResults
+import FedsimStatistics
+
+/// Takes the figures of one latency from an outcome, in each period and for each group of clients.
+struct PeriodReader {
+  private let reader: FigureReader
+  private let quantity: ScoreQuantity
+  private let metric: Metric
+  private let filter: Labels
+  /// The regions whose replication lag is left out in and after a fault, because they were down.
+  private let downRegions: [String]
+  /// The number of regions that have figures at any time.
+  private let regionCount: Int
+
+  private var outcome: Outcome { reader.outcome }
+
+  /// Fails if the scenario does not measure `quantity`.
+  init?(_ quantity: ScoreQuantity, _ reader: FigureReader) {
+    precondition(quantity != .staleReads, "stale reads are not a latency")
+    guard let (metric, filter) = quantity.source(isKubernetes: reader.isKubernetes),
+      reader.outcome.hasData(metric, filter: filter)
+    else { return nil }
+    (self.reader, self.quantity, self.metric, self.filter) = (reader, quantity, metric, filter)
+    downRegions = quantity == .lag ? reader.downRegions.map(\.name) : []
+    regionCount =
+      reader.region == nil ? reader.outcome.labelValues(quantity.regionLabel, of: metric).count : 1
+  }
+
+  /// The labels that tell regions apart. The requests to independent clusters are not mixed.
+  private var regionLabels: [LabelName] {
+    let isKubectl = metric == .apiWrite || metric == .apiRead
+    let isApart = isKubectl || !reader.isKubernetes && !outcome.hasFederation
+    let hasClusters = isApart && outcome.labelValues(.cluster, of: metric).count > 1
+    return [quantity.regionLabel] + (hasClusters && quantity.isRequest ? [.cluster] : [])
+  }
+
+  /// The label that tells a region's services or sources apart, of which a fault may slow only one.
+  private var detailLabel: LabelName? {
+    guard quantity.isRequest else { return .from }
+    let loads = quantity == .call ? outcome.labelValues(.load, of: metric) : []
+    return loads.contains { outcome.settings[.calledService, of: $0] != nil } ? .load : nil
+  }
+
+  /// Adds the rows of the quantity, and how each group of clients fares in and after the fault.
+  func read(into card: inout Scorecard) {
+    let (regionLabels, detailLabel) = (regionLabels, detailLabel)
+    // The figures before the fault, by the id of their row. Never iterated.
+    var earlier: [String: [ScoreFigure]] = [:]
+    for row in ScoreRow.derivedRows {
+      guard let measured = row.measured, measured.quantity == quantity,
+        row.isNormal || reader.isDisturbed
+      else { continue }
+      let byRegion = figures(of: measured, by: regionLabels)
+      let details = detailLabel.map { figures(of: measured, by: regionLabels + [$0]) }
+      let finest = details ?? byRegion
+      // A pooled median would hide a slow service among fast ones.
+      let isPooled = row.isNormal || measured.isTail
+      card[row] =
+        reader.unanswered(metric, measured.statistic, measured.period, filter)
+        ?? worstRegion(among: isPooled ? byRegion : finest)
+      card.setFiguresByPlace(byRegion + (details ?? []), of: row)
+      if let baseline = row.baseline {
+        card.changes += changes(in: row, from: earlier[baseline.rawValue] ?? [], to: finest)
+      } else {
+        earlier[row.rawValue] = finest
+      }
+    }
+  }
+
+  /// Returns the changes that are worth reporting.
+  private func changes(in row: ScoreRow, from earlier: [ScoreFigure], to later: [ScoreFigure])
+    -> [PeriodChange]
+  {
+    // Never iterated.
+    let before = Dictionary(earlier.map { ($0.filter, $0) }) { first, _ in first }
+    let all = later.filter { !$0.isUnanswered }.map {
+      PeriodChange(row, from: before[$0.filter], to: $0)
+    }
+    return all.filter { $0.before?.isUnanswered != true && ($0.isHarm || $0.isDoubled) }
+  }
+
+  private func worstRegion(among figures: [ScoreFigure]) -> ScoreFigure? {
+    let byRegion = Dictionary(grouping: figures) { $0.filter[quantity.regionLabel] ?? "" }
+    let worst = byRegion.keys.sorted().compactMap { byRegion[$0]?.reduce(nil, ScoreFigure.worse) }
+    return FigureReader.worst(of: worst, among: regionCount, by: quantity.regionLabel)
+  }
+
+  /// Returns a figure for each combination of the labels `names` that has samples or no answers.
+  private func figures(of measured: ScoreRow.Measured, by names: [LabelName]) -> [ScoreFigure] {
+    // The samples of each seed by their place.
+    var samples: [Labels: [[Histogram]]] = [:]
+    for (index, run) in outcome.runs.enumerated() {
+      for record in records(of: run, in: measured.period) {
+        let place = Labels(filter.pairs + record.labels.pairs.filter { names.contains($0.name) })
+        guard let histogram = record.value.histogram else { continue }
+        samples[place, default: outcome.runs.map { _ in [] }][index].append(histogram)
+      }
+    }
+    let down = reader.unansweredPlaces(metric, measured.statistic, measured.period, filter)
+    let silent = down.map { Labels(filter.pairs + $0.pairs.filter { names.contains($0.name) }) }
+    return Set(samples.keys).union(silent).sorted().compactMap { place in
+      var figure = ScoreFigure(value: nil, metric: metric)
+      (figure.statistic, figure.filter, figure.phase) = (measured.statistic, place, measured.period)
+      figure.region = regionCount > 1 ? place[quantity.regionLabel] : nil
+      figure.hasRandomLeader = outcome.settings[.hasRandomLeader] != nil
+      figure.isUnanswered = silent.contains(where: place.matches)
+      if !figure.isUnanswered { figure.estimate(from: samples[place] ?? []) }
+      return figure.isUnanswered || figure.value != nil ? figure : nil
+    }
+  }
+
+  private func records(of run: SeedResult, in period: RunPhase) -> [MetricRecord] {
+    // Results before 0.7 have the delay of watches only for the whole run.
+    let isUndivided = quantity == .watch && run.records(of: metric, byPhase: true).isEmpty
+    let phase = isUndivided && period == .normal ? nil : period
+    let own = reader.region.map { filter.adding(quantity.regionLabel, $0) } ?? filter
+    let all = run.records(metric, filter: own, window: nil, phase: phase)
+    return period == .normal ? all : all.filter { !$0.labels.joins(anyOf: downRegions) }
+  }
+}
+
+extension ScoreFigure {
+  /// Sets the value to the figure's percentile of the samples of all seeds, if there are any.
+  fileprivate mutating func estimate(from samplesBySeed: [[Histogram]]) {
+    guard let rank = statistic.partsPerMillion else {
+      preconditionFailure("\(statistic) is not a percentile")
+    }
+    var pooled = Histogram()
+    for parts in samplesBySeed {
+      let own = parts.reduce(into: Histogram()) { $0.merge($1) }
+      bySeed.append(own.value(of: statistic))
+      pooled.merge(own)
+    }
+    guard pooled.count > 0 else { return }
+    let ranks = Self.plausibleShares(around: rank, of: pooled.count)
+    let found = pooled.quantiles(partsPerMillion: [ranks.lowerBound, rank, ranks.upperBound])
+    (value, plausible) = (found[1], found[0]...found[2])
+  }
+
+  /// Returns the shares within two standard errors of `share` of `count` samples, in millionths.
+  static func plausibleShares(around share: Int64, of count: Int64) -> ClosedRange<Int64> {
+    precondition(count > 0 && (0...1_000_000).contains(share), "\(share) ppm of \(count) samples")
+    let variance: Double = Double(share * (1_000_000 - share)) / Double(count)
+    let error = Int64(2 * variance.squareRoot())
+    return max(0, share - error)...min(1_000_000, share + error)
+  }
+}
+
+extension Labels {
+  /// Returns whether these labels are those of changes from or to one of `regions`.
+  func joins(anyOf regions: [String]) -> Bool {
+    regions.contains { $0 == self[.from] || $0 == self[.to] }
+  }
+}

@@ -1,0 +1,81 @@
+import FedsimStatistics
+
+// A run can end in the middle of an outage, a catch-up or a rollout. The time so far is then only a
+// lower bound, and must not satisfy an upper limit.
+extension SeedResult {
+  /// The metrics of continuous work, some of which is in flight at any time.
+  private static let continuousWork: [Metric] = [
+    .syncLag, .discoveryLag, .statusLag, .deletion, .drift, .watchDelay, .watchCommitDelay,
+    .leaseExpiry, .leaseOverdue,
+  ]
+  /// The age in nanoseconds up to which such work is never stalled.
+  private static let leastStall: Int64 = 1_000_000_000
+
+  /// Returns the records of what had not ended with the run, without the work that is ordinarily
+  /// in flight. A record matches `filter` unless one of its labels has another value.
+  package func unfinished(
+    _ metric: Metric, _ filter: Labels = .none, window: ExpectRule.Window? = nil
+  ) -> [MetricRecord] {
+    let open = cutShort.filter { record in
+      record.metric == metric && record.window == window
+        && filter.pairs.allSatisfy { record.labels[$0.name] ?? $0.value == $0.value }
+    }
+    guard !open.isEmpty, Self.continuousWork.contains(metric) else { return open }
+    let ordinary = ordinaryAge(of: metric, filter)
+    return open.filter { $0.value.histogram?.max ?? 0 > ordinary }
+  }
+
+  /// Returns the value that a statistic would have if the unfinished work never ended, which is
+  /// `Int64.max` if it has no bound. Returns nil if unfinished work cannot change it.
+  func worstCase(
+    of metric: Metric, _ statistic: Statistic, filter: Labels, window: ExpectRule.Window?
+  ) -> Int64? {
+    let open = unfinished(metric, filter, window: window)
+    guard !open.isEmpty else { return nil }
+    guard metric.entry.kind == .distribution else { return .max }
+    guard let all = histogram(metric, filter: filter, window: window) else { return nil }
+    let rank: Int64? = statistic == .min ? 0 : statistic.partsPerMillion
+    guard let rank else { return statistic == .count ? nil : .max }
+    let finished = all.removing(open)
+    let position = max(1, (Int128(all.count) * Int128(rank) + 999_999) / 1_000_000)
+    guard position <= finished.count else { return .max }
+    return finished.quantile(partsPerMillion: Int64(position * 1_000_000 / Int128(finished.count)))
+  }
+
+  /// Whether replication is overloaded until the last tenth of the run.
+  private var hasGrowingBacklog: Bool {
+    records(of: .overloadOffered).contains { overload in
+      let times = [Metric.overloadStart, .overloadDuration].map { number($0, overload.labels) ?? 0 }
+      return !overload.isRequestOverload && times[0] &+ times[1] >= endTime / 10 * 9
+    }
+  }
+
+  /// Returns the age that work reaches without being stalled: its usual p99, and as for downtime
+  /// at least a second and three times its usual median. A growing backlog has no usual age.
+  private func ordinaryAge(of metric: Metric, _ filter: Labels) -> Int64 {
+    guard !hasGrowingBacklog else { return Self.leastStall }
+    let beforeFault = disturbances.isEmpty ? nil : histogram(metric, filter: filter, phase: .normal)
+    let open = cutShort.filter {
+      $0.metric == metric && $0.window == nil && $0.labels.matches(filter)
+    }
+    let usual = beforeFault ?? histogram(metric, filter: filter)?.removing(open)
+    let (median, tail) = (usual?.value(of: .p50) ?? 0, usual?.value(of: .p99) ?? 0)
+    return max(Self.leastStall, min(median, .max / 3) * 3, tail)
+  }
+}
+
+extension Histogram {
+  /// Returns these samples without those of `records`.
+  fileprivate func removing(_ records: [MetricRecord]) -> Histogram {
+    // The counts by the upper bound of their bucket. Never iterated.
+    var removed: [Int64: Int64] = [:]
+    for (value, count) in records.flatMap({ $0.value.histogram?.nonZero ?? [] }) {
+      removed[value, default: 0] += count
+    }
+    var rest = Histogram()
+    for (value, count) in nonZero where count > removed[value] ?? 0 {
+      rest.record(value, times: count - (removed[value] ?? 0))
+    }
+    return rest
+  }
+}

@@ -1,0 +1,199 @@
+import FedsimJSON
+import FedsimResults
+import FedsimScenarioFormat
+import FedsimScorecards
+import FedsimSimKernel
+import FedsimSimulationSupport
+import FedsimTestSupport
+import XCTest
+
+@testable import FedsimReporting
+
+/// Every operation has its figures in every period, on screens and in comparisons.
+final class PeriodTests: XCTestCase {
+  private static let world: String = """
+    duration: 24s
+    regions: [{ name: a, rtt: { b: 8ms, c: 30ms } }, { name: b, rtt: { c: 36ms } }, c]
+
+    """
+  private static let stretched: String =
+    "groups: [{ name: etcd, members: { a: 1, b: 1, c: 1 }, leader: a }]\n"
+  private static let islands: String = "groups: [{ name: local, perRegion: 1 }]\n"
+  private static let federated: String =
+    islands + "federation: { strategy: peerWatch, services: [{ name: pay, endpoints: { a: 2 } }] }\n"
+  private static let writes: String = "load: [{ from: [b, c], arrivals: { fixed: 20/s } }]\n"
+  private static let slowLink: String =
+    "faults: [{ at: 6s, for: 12s, kind: linkDelay, between: [a, c], rtt: 600ms }]\n"
+
+  private func outcome(_ yaml: String, name: String = "design", seed: UInt64 = 1) throws -> Outcome {
+    let read = ScenarioReader.read(bytes: Array((Self.world + yaml).utf8), name: "\(name).yaml")
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(yaml)").simulated(seed: seed)
+  }
+
+  private func screen(_ outcomes: Outcome...) throws -> String {
+    try ScreenRules.check(outcomes).replacing(/\s+/, with: " ")
+  }
+
+  private func winner(of outcomes: [Outcome]) throws -> String? {
+    let text = ScenarioReport(outcomes, Judgement.comparing(outcomes)).json(.plain)
+    return try XCTUnwrap(JSONParser.parseStrictly(Array(text.utf8))["winner"]).string
+  }
+
+  /// Returns the load and the fault of a scenario, with one or two operations.
+  private func randomTrouble(_ draws: inout Draws, hasCalls: Bool) -> String {
+    var operations = ["put", "linearizableGet", "serializableGet", "update"]
+    if hasCalls { operations += ["call", "resolve"] }
+    let loads = (0...draws.int(in: 0...1)).map { index in
+      let operation = operations[draws.int(in: 0...operations.count - 1)]
+      let origin = ["everywhere", "b", "c"][draws.int(in: 0...2)]
+      return "{ name: l\(index), from: \(origin), operation: \(operation), arrivals: { poisson: 15/s } }"
+    }
+    let (region, other) = [("a", "b"), ("b", "c"), ("c", "a")][draws.int(in: 0...2)]
+    let faults = [
+      "linkDelay, between: [\(region), \(other)], rtt: \(draws.int(in: 60...700))ms",
+      "slowDisk, target: \(region), extra: \(draws.int(in: 20...300))ms",
+      "linkLoss, between: [\(region), \(other)], loss: \(draws.int(in: 5...30))%",
+      "crash, target: \(region)", "partition, isolate: \(region)",
+    ]
+    let fault = faults[draws.int(in: 0...faults.count - 1)]
+    return "load: [\(loads.joined(separator: ", "))]\n"
+      + "faults: [{ at: 6s, for: \(draws.int(in: 8...14))s, kind: \(fault) }]\n"
+  }
+
+  func testAScreenShowsTheWorstMedianThatAFaultHasDoubled() throws {
+    try LongRun.require()
+    try forEverySeed(count: LongRun.choose(quick: 2, sample: 16, long: 300)) { draws in
+      let isFederated = draws.int(in: 0...2) == 0
+      let design = isFederated ? Self.federated : Self.stretched
+      let text = design + randomTrouble(&draws, hasCalls: isFederated)
+      let run = try outcome(text)
+      let screen = try screen(run)
+      for quantity in ScoreQuantity.allCases where quantity.isRequest {
+        guard let worst = worstDoubledMedian(of: quantity, in: run) else { continue }
+        let row = "\(quantity.noun)[^,]*, median [^a-z]+m?s \(PlainNumber.duration(worst))"
+        XCTAssertTrue(screen.contains(try Regex(row)), "\(row)\n\(text)\n\(screen)")
+      }
+    }
+  }
+
+  /// Returns the highest median in the fault that has doubled and grown by 10 ms, among the regions
+  /// that get answers. It is taken from the metrics, and not from the scorecard.
+  private func worstDoubledMedian(of quantity: ScoreQuantity, in outcome: Outcome) -> Int64? {
+    guard let metric = Scorecard(outcome)[.of(quantity, .normal)]?.metric else { return nil }
+    return outcome.regions.compactMap { region -> Int64? in
+      let medians = [RunPhase.normal, .fault].compactMap {
+        outcome.value(metric, .p50, filter: Labels(.region, region), phase: $0).merged
+      }
+      let own = Scorecard(outcome, region: region)[.of(quantity, .fault)]
+      guard medians.count == 2, own?.isUnanswered == false else { return nil }
+      return medians[1] > 2 * medians[0] && medians[1] > medians[0] + 10_000_000 ? medians[1] : nil
+    }.max()
+  }
+
+  func testAWinnerThatIsClearlyWorseInAPeriodHasThatPrice() throws {
+    try LongRun.require()
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 10, long: 200)) { draws in
+      let trouble = randomTrouble(&draws, hasCalls: false)
+      let leader = ["b", "c"][draws.int(in: 0...1)]
+      let rival = Self.stretched.replacing("leader: a", with: "leader: \(leader)")
+      let outcomes = [
+        try outcome(Self.stretched + trouble, name: "one"), try outcome(rival + trouble, name: "two"),
+      ]
+      let summary = ReportSummary(outcomes)
+      let context = "\(leader)\n\(trouble)\n\(try ScreenRules.check(outcomes, trouble))"
+      guard let winner = summary.headline.ranking.winners.first else { return }
+      let prices = summary.verdict(isBrief: true).findings.filter { $0.text.contains("price is") }
+      for row in ScoreRow.allCases where summary.table.best(in: row) == [1 - winner] {
+        guard let measured = row.measured, !measured.isTail else { continue }
+        // A difference that a fault leaves as it was is the price of normal operation.
+        let periods = [measured.period] + (summary.table.harms.contains(row) ? [] : [.normal])
+        let isNamed = prices.contains { periods.contains($0.row?.measured?.period ?? .fault) }
+        XCTAssertTrue(isNamed, "\(row) \(context)")
+      }
+    }
+  }
+
+  func testASlowFaultIsDrawnAndExplainedForReadsAndCalls() throws {
+    try LongRun.require()
+    let table: [(design: String, operation: String, noun: String)] = [
+      (Self.stretched, "linearizableGet", "read"), (Self.federated, "call", "call"),
+    ]
+    for (design, operation, noun) in table {
+      let load = "load: [{ from: [b, c], operation: \(operation), arrivals: { fixed: 20/s } }]\n"
+      let screen = try screen(outcome(design + load + Self.slowLink))
+      let patterns = [
+        "^Median [a-z ]*\(noun) latency", "before the fault in the fault \(noun) in c, median",
+        "median \(noun) in c takes .* instead of .* because of the delay that the fault adds",
+      ]
+      for pattern in patterns { XCTAssertTrue(screen.contains(try Regex(pattern)), screen) }
+    }
+  }
+
+  func testLatencyInAFaultDecidesAndTheUsualLatencyIsItsPrice() throws {
+    try LongRun.require()
+    let rest = "load: [{ from: c, arrivals: { fixed: 20/s } }]\n" + Self.slowLink
+    let outcomes = try ["a", "b"].map {
+      try outcome(Self.stretched.replacing("leader: a", with: "leader: \($0)") + rest, name: $0)
+    }
+    XCTAssertEqual(try winner(of: outcomes), "b")
+    let screen = try screen(outcomes[0], outcomes[1])
+    XCTAssertTrue(screen.contains(/price is that in b, the median write .* before the/), screen)
+  }
+
+  func testTheLagToAClusterThatIsDownDoesNotHideThatOfTheOthers() throws {
+    try LongRun.require()
+    let fault = "faults: [{ at: 6s, for: 10s, kind: regionLoss, region: a }]"
+    let outcomes = try ["broker, hub: a", "peerWatch"].map { strategy in
+      let federation = "federation: { strategy: \(strategy) }\n"
+      return try outcome(Self.islands + federation + Self.writes + fault, name: "\(strategy.prefix(4))")
+    }
+    let cards = outcomes.map { Scorecard($0) }
+    XCTAssertEqual(cards.map { $0.showsHarm(.lagAmongOthers) }, [true, false])
+    for card in cards { XCTAssertGreaterThan(card[.lagLongest]?.value ?? 0, 10_000_000_000) }
+    XCTAssertEqual(try winner(of: outcomes), "peer")
+  }
+
+  func testSharingNothingIsAPriceAndTrafficIsNoReason() throws {
+    try LongRun.require()
+    let islands = try outcome(Self.islands + Self.writes, name: "islands")
+    let others = try [Self.federated, Self.stretched].map { try outcome($0 + Self.writes) }
+    XCTAssertEqual(try others.map { try winner(of: [islands, $0]) }, [nil, "islands"])
+    for other in others {
+      let screen = try screen(islands, other)
+      XCTAssertTrue(screen.contains("in islands, the clusters share nothing"), screen)
+    }
+  }
+
+  /// Another seed stands for a design that is the same but for its random streams.
+  func testNoiseNamesNoWinner() throws {
+    try LongRun.require()
+    let load = "load: [{ from: everywhere, timeout: 1s, arrivals: { poisson: 10/s } }]\n"
+    let faults = ["", Self.slowLink, "faults: [{ at: 6s, for: 8s, kind: partition, isolate: c }]"]
+    for text in faults.map({ Self.stretched + load + $0 }) {
+      let runs = try (1...LongRun.choose(quick: 2, sample: 3, long: 20)).map {
+        try outcome(text, name: "run\($0)", seed: UInt64($0))
+      }
+      for pair in zip(runs, runs.dropFirst()) {
+        XCTAssertNil(try winner(of: [pair.0, pair.1]), try screen(pair.0, pair.1))
+      }
+    }
+  }
+
+  func testTheRateOfALoadCoversTheTimeInWhichItRuns() throws {
+    let run = try outcome(
+      Self.islands + "load: [{ from: a, clients: 2, think: 100ms, during: [10s, 12s] }]")
+    let screen = try screen(run)
+    XCTAssertTrue(screen.contains(/successes per second, 10 to 12 s (1\d|2[0-4]) /), screen)
+  }
+
+  func testTheFirstSentenceKeepsItsCauseHoweverLongTheOthersAre() {
+    let findings = (0..<3).map { index -> VerdictLine in
+      let clause = String(repeating: "word ", count: 25) + "\(index)"
+      var finding = VerdictLine(.drift, .init(clause: clause, reason: Reason("because of \(index)")))
+      finding.isUnended = index == 1
+      return finding
+    }
+    let endings = Conclusion.abridging(findings).map { String($0.text.suffix(13)) }
+    XCTAssertEqual(endings, ["because of 0.", "because of 1."])
+  }
+}
