@@ -94,14 +94,18 @@ final class ReportPageTests: XCTestCase {
 
   func testASweepMarksItsLimitAndThePointsThatFail() {
     func page(_ found: String) -> String {
-      let sweep = SweepData(
+      let latencies: [(String, Int64?)] = [
+        ("100ms", 200_000_000), ("1.1s", 2_200_000_000), ("20s", nil),
+      ]
+      let rows = latencies.map { value, time in
+        SweepData.Row(
+          values: [value], cells: [.init(time, .duration)], failure: time == nil ? "no answer" : "")
+      }
+      var sweep = SweepData(
         title: "Three regions", paths: ["rtt"],
-        measures: [.number(.writeLatency, .p99, .none), .number(.okRatio, .value, .none)],
-        rows: [
-          .init(values: ["100ms"], numbers: [200_000_000, 1_000_000]),
-          .init(values: ["1.1s"], numbers: [2_200_000_000, 1_000_000]),
-          .init(values: ["20s"], numbers: [nil, 0]),
-        ], searchResults: ["client.write.latency p99 < 1200ms \(found)."], limit: 1_200_000_000)
+        columns: [.init(.number(.writeLatency, .p99, .none))],
+        rows: rows, summary: ["client.write.latency p99 < 1200ms \(found)."])
+      sweep.limit = 1_200_000_000
       return sweep.rendered(as: .html, options)
     }
     let html = page("holds up to rtt=600ms")

@@ -8,10 +8,10 @@ import Foundation
 package struct Invocation: Sendable {
   /// The commands that `fedsim` executes itself; `EvidenceProgram.commands` are the others.
   package static let commands: [any Subcommand.Type] = [
-    PlanCommand.self, NewCommand.self, ImportCommand.self, RunCommand.self, CompareCommand.self,
-    SweepCommand.self,
-    ReportCommand.self, ExplainCommand.self, ValidateCommand.self, ListCommand.self,
-    TraceCommand.self, SchemaCommand.self, HelpCommand.self, VersionCommand.self,
+    RunCommand.self, CompareCommand.self, SweepCommand.self, TraceCommand.self, PlanCommand.self,
+    ImportCommand.self, NewCommand.self, ReportCommand.self, ExplainCommand.self,
+    ValidateCommand.self, ListCommand.self, SchemaCommand.self, HelpCommand.self,
+    VersionCommand.self,
     CompletionsCommand.self,
   ]
 
@@ -29,9 +29,10 @@ package struct Invocation: Sendable {
       + "discover services.",
     usage: "<subcommand>",
     examples: [
-      "fedsim plan --users us-east-1,eu-west-1 --nodes 12 --seeds 1",
-      "fedsim compare builtin:region-lost-stretched builtin:region-lost-flux",
-      "fedsim run --members us-east-1,us-west-2,eu-west-1 --lose us-east-1 --for 1m",
+      "fedsim run builtin:three-regions",
+      "fedsim compare builtin:region-outage-stretched builtin:region-outage-federated",
+      "fedsim sweep builtin:{stretched,federated}-three-regions --vary rtt=2ms..200ms",
+      "fedsim trace builtin:federation",
     ])
 
   package static var rootHelp: String { HelpText.rootPage(for: root, commands: specs) }
@@ -91,7 +92,7 @@ package struct Invocation: Sendable {
       throw arguments.invalid(
         format, for: GlobalOptions.format.spec, because: BadValue(format, noneOf: formats))
     }
-    let command = try type.init(arguments)
+    let command = try type.command(for: arguments)
     let folder = try KeepOptions.folder(arguments, in: terminal.surroundings)
     let context = CommandContext(
       terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,

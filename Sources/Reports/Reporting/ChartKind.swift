@@ -1,8 +1,8 @@
 /// A table or chart that a terminal report can include. The raw values are the names that `--chart`
 /// accepts.
 public enum ChartKind: String, CaseIterable, Sendable {
-  case answer, table, summary, percentiles, cdf, histogram, timeline, heatmap, leaders, staleness
-  case traffic, failover, objects, why, setup
+  case answer, table, summary, latency, percentiles, cdf, histogram, timeline, heatmap, leaders
+  case staleness, traffic, failover, objects, why, setup
 
   /// The description that `fedsim list charts` prints.
   public var meaning: String {
@@ -10,6 +10,7 @@ public enum ChartKind: String, CaseIterable, Sendable {
     case .answer: "The whole scorecard, and its figures by region."
     case .table: "All metrics of the scenarios side by side, relative to the first (compare only)."
     case .summary: "All metrics of one scenario as a table (run only)."
+    case .latency: "The distribution of each latency, and the main one over time."
     case .percentiles: "Latency by percentile, for each kind of request."
     case .cdf: "The share of requests that finish within a given latency."
     case .histogram: "The distribution of latencies."

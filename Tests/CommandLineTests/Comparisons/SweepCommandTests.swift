@@ -71,8 +71,7 @@ final class SweepCommandTests: XCTestCase {
     let words = ["--vary", "duration=20s,40s", "--metric", "client.failed"]
     XCTAssertEqual(stage.run(scenario + words), .done)
     XCTAssertTrue(
-      stage.printed.hasPrefix(
-        "The results for failed requests range from 30 with duration=20s to 50 with"),
+      stage.printed.contains("failed requests rises from 30 with duration=20s to 50 with"),
       stage.printed)
   }
 

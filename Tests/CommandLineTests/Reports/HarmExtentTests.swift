@@ -35,19 +35,19 @@ final class HarmExtentTests: XCTestCase {
     try LongRun.require()
     let isolated = try outcome(etcd("faults: [{ at: 5s, for: 15s, kind: partition, isolate: c }]"))
     let card = Scorecard(isolated)
-    for row in [ScoreRow.writeMedianInFault, .writeTailInFault] {
+    for row in [ScoreRow.of(.write, .fault), .of(.write, .fault, isTail: true)] {
       XCTAssertEqual(row.texts(ofFigures: [card[row]]), ["no answer"])
       XCTAssertEqual(card[row]?.region, "c")
       XCTAssertFalse(card.showsHarm(row))
     }
     XCTAssertNotNil(card[.writeMedian]?.value)
-    XCTAssertNotNil(Scorecard(isolated, region: "a")[.writeMedianInFault]?.value)
+    XCTAssertNotNil(Scorecard(isolated, region: "a")[.of(.write, .fault)]?.value)
   }
 
   func testWritesThatWaitedForALostQuorumHaveNoLatencyAndNoSuccessInTheChart() throws {
     let lost = try outcome(
       etcd(members: "a: 2, b: 1", "faults: [{ at: 5s, for: 10s, kind: regionLoss, region: a }]"))
-    XCTAssertEqual(Scorecard(lost)[.writeMedianInFault]?.isUnanswered, true)
+    XCTAssertEqual(Scorecard(lost)[.of(.write, .fault)]?.isUnanswered, true)
     XCTAssertTrue(verdict(lost).contains("in any region"), verdict(lost))
     let shares = StoryChart.successes(in: lost.runs[0], ofCalls: false)
     XCTAssertEqual(shares.count, 3)
@@ -59,15 +59,15 @@ final class HarmExtentTests: XCTestCase {
   func testAnElectionLeavesTheLatencyOfTheRestOfTheFault() throws {
     try LongRun.require()
     let card = try Scorecard(outcome(etcd("faults: [{ at: 5s, kind: crash, target: leader }]")))
-    XCTAssertNotNil(card[.writeMedianInFault]?.value)
-    XCTAssertNotNil(card[.writeTailInFault]?.value)
+    XCTAssertNotNil(card[.of(.write, .fault)]?.value)
+    XCTAssertNotNil(card[.of(.write, .fault, isTail: true)]?.value)
   }
 
   func testSlowAnswersInBurstsHaveALatency() throws {
     let slow = "faults: [{ at: 5s, for: 20s, kind: slowDisk, target: a, extra: 1200ms }]"
     let card = try Scorecard(outcome(etcd(members: "a: 1", slow)))
     XCTAssertGreaterThan(card[.apiDowntime]?.value ?? 0, 10_000_000_000)
-    XCTAssertGreaterThan(card[.writeMedianInFault]?.value ?? 0, 1_200_000_000)
+    XCTAssertGreaterThan(card[.of(.write, .fault)]?.value ?? 0, 1_200_000_000)
   }
 
   func testAnOutageEndsWhenItsLoadStops() throws {
@@ -79,7 +79,7 @@ final class HarmExtentTests: XCTestCase {
     let downtime = try XCTUnwrap(card[.apiDowntime])
     XCTAssertFalse(downtime.isUnrecovered)
     XCTAssertEqual(Double(downtime.value ?? 0), 5e9, accuracy: 0.6e9)
-    XCTAssertEqual(card[.writeMedianInFault]?.isUnanswered, true)
+    XCTAssertEqual(card[.of(.write, .fault)]?.isUnanswered, true)
   }
 
   func testAnOverloadOfCallsEndsWhenItsLoadStops() throws {

@@ -20,12 +20,14 @@ final class PeriodTests: XCTestCase {
     "groups: [{ name: etcd, members: { a: 1, b: 1, c: 1 }, leader: a }]\n"
   private static let islands: String = "groups: [{ name: local, perRegion: 1 }]\n"
   private static let federated: String =
-    islands + "federation: { strategy: peerWatch, services: [{ name: pay, endpoints: { a: 2 } }] }\n"
+    islands
+    + "federation: { strategy: peerWatch, services: [{ name: pay, endpoints: { a: 2 } }] }\n"
   private static let writes: String = "load: [{ from: [b, c], arrivals: { fixed: 20/s } }]\n"
   private static let slowLink: String =
     "faults: [{ at: 6s, for: 12s, kind: linkDelay, between: [a, c], rtt: 600ms }]\n"
 
-  private func outcome(_ yaml: String, name: String = "design", seed: UInt64 = 1) throws -> Outcome {
+  private func outcome(_ yaml: String, name: String = "design", seed: UInt64 = 1) throws -> Outcome
+  {
     let read = ScenarioReader.read(bytes: Array((Self.world + yaml).utf8), name: "\(name).yaml")
     return try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(yaml)").simulated(seed: seed)
   }
@@ -46,7 +48,8 @@ final class PeriodTests: XCTestCase {
     let loads = (0...draws.int(in: 0...1)).map { index in
       let operation = operations[draws.int(in: 0...operations.count - 1)]
       let origin = ["everywhere", "b", "c"][draws.int(in: 0...2)]
-      return "{ name: l\(index), from: \(origin), operation: \(operation), arrivals: { poisson: 15/s } }"
+      return
+        "{ name: l\(index), from: \(origin), operation: \(operation), arrivals: { poisson: 15/s } }"
     }
     let (region, other) = [("a", "b"), ("b", "c"), ("c", "a")][draws.int(in: 0...2)]
     let faults = [
@@ -97,7 +100,8 @@ final class PeriodTests: XCTestCase {
       let leader = ["b", "c"][draws.int(in: 0...1)]
       let rival = Self.stretched.replacing("leader: a", with: "leader: \(leader)")
       let outcomes = [
-        try outcome(Self.stretched + trouble, name: "one"), try outcome(rival + trouble, name: "two"),
+        try outcome(Self.stretched + trouble, name: "one"),
+        try outcome(rival + trouble, name: "two"),
       ]
       let summary = ReportSummary(outcomes)
       let context = "\(leader)\n\(trouble)\n\(try ScreenRules.check(outcomes, trouble))"
@@ -145,7 +149,8 @@ final class PeriodTests: XCTestCase {
     let fault = "faults: [{ at: 6s, for: 10s, kind: regionLoss, region: a }]"
     let outcomes = try ["broker, hub: a", "peerWatch"].map { strategy in
       let federation = "federation: { strategy: \(strategy) }\n"
-      return try outcome(Self.islands + federation + Self.writes + fault, name: "\(strategy.prefix(4))")
+      return try outcome(
+        Self.islands + federation + Self.writes + fault, name: "\(strategy.prefix(4))")
     }
     let cards = outcomes.map { Scorecard($0) }
     XCTAssertEqual(cards.map { $0.showsHarm(.lagAmongOthers) }, [true, false])
@@ -174,7 +179,8 @@ final class PeriodTests: XCTestCase {
         try outcome(text, name: "run\($0)", seed: UInt64($0))
       }
       for pair in zip(runs, runs.dropFirst()) {
-        XCTAssertNil(try winner(of: [pair.0, pair.1]), try screen(pair.0, pair.1))
+        let screen = try screen(pair.0, pair.1)
+        XCTAssertNil(try winner(of: [pair.0, pair.1]), screen)
       }
     }
   }
@@ -183,13 +189,14 @@ final class PeriodTests: XCTestCase {
     let run = try outcome(
       Self.islands + "load: [{ from: a, clients: 2, think: 100ms, during: [10s, 12s] }]")
     let screen = try screen(run)
-    XCTAssertTrue(screen.contains(/successes per second, 10 to 12 s (1\d|2[0-4]) /), screen)
+    XCTAssertTrue(screen.contains(/successes per second, 10 to 12 s (1\d|2[0-4])\b/), screen)
   }
 
   func testTheFirstSentenceKeepsItsCauseHoweverLongTheOthersAre() {
     let findings = (0..<3).map { index -> VerdictLine in
       let clause = String(repeating: "word ", count: 25) + "\(index)"
-      var finding = VerdictLine(.drift, .init(clause: clause, reason: Reason("because of \(index)")))
+      var finding = VerdictLine(
+        .drift, .init(clause: clause, reason: Reason("because of \(index)")))
       finding.isUnended = index == 1
       return finding
     }

@@ -137,7 +137,7 @@ final class ScreenContentTests: XCTestCase {
     let text = Self.world + Self.stretched + "load: [{ from: c, arrivals: { fixed: 2/s } }]"
     let output = try Programs.fastest().output(of: arguments, input: text)
     let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
-    for part in ["|####", "for a Raft quorum", "hold up to rtt=50ms, and break at rtt=3s"] {
+    for part in ["|####", "hold up to rtt=50ms, and break at rtt=3s"] {
       XCTAssertTrue(screen.contains(part), "\(part)\n\(screen)")
     }
   }

@@ -6,7 +6,7 @@ package enum CommandPurpose: CaseIterable, Sendable {
   package var title: String {
     switch self {
     case .start: "START HERE"
-    case .decision: "MORE WAYS TO SIMULATE"
+    case .decision: "SCENARIOS AND PLANS"
     case .insight: "INSPECTION COMMANDS"
     case .protocolTest: "PROTOCOL TESTING COMMANDS"
     case .evidence: "MODEL VALIDATION COMMANDS"

@@ -31,7 +31,7 @@ package enum HelpText {
 
   /// Returns the page for a call without arguments, which has only the main commands.
   package static func shortPage(for root: CommandSpec, commands: [CommandSpec]) -> String {
-    let main = ["run", "compare", "sweep", "trace", "plan", "new", "import", "list"]
+    let main = ["run", "compare", "sweep", "trace", "plan", "import", "new", "list"]
     let rows = main.flatMap { name in commands.filter { $0.name == name } }.map {
       fold($0.summary, head: "  " + $0.name.paddedRight(to: 9), indent: 11)
     }

@@ -30,6 +30,12 @@ package struct ParsedArguments: Sendable {
   /// Returns whether `option` was given with a value.
   package func isGiven(_ option: OptionSpec) -> Bool { values[option.name] != nil }
 
+  /// Returns the long names of the given options that belong to this command and not to `other`.
+  func optionNames(unknownTo other: CommandSpec) -> [String] {
+    let given = spec.options.map(\.name).filter { values[$0] != nil || flags[$0] != nil }
+    return given.filter { name in !other.options.contains { $0.name == name } }
+  }
+
   /// Returns each use of `options` with its value, quoted for a shell.
   func shellWords(of options: [OptionSpec]) -> [String] {
     options.flatMap { option in

@@ -12,13 +12,14 @@ struct CompareCommand: Subcommand {
     summary: "Compare scenarios or saved results.",
     overview:
       "Compare two to four scenarios or saved results, several lists of --members, or one "
-      + "scenario with several values of a setting. The first one is the baseline.",
+      + "scenario with several values of a setting. The first one is the baseline. Several "
+      + "scenarios with --vary are a sweep.",
     usage: "[<options>] <baseline> <other> ...",
     arguments: [
       .init(
         "<baseline> <other>",
         "Two to four scenario files, 'builtin:<name>' templates or saved results, or one folder "
-          + "that contains the scenarios. With --vary, one scenario."
+          + "that contains the scenarios. With --vary, one scenario is enough."
       )
     ],
     count: 0...4,
@@ -51,6 +52,23 @@ struct CompareCommand: Subcommand {
   private let shared: SimulationOptions
   private let outputs: OutputPlan
 
+  /// Returns a sweep for several scenarios with `--vary`.
+  static func command(for parsed: ParsedArguments) throws(UsageError) -> any Subcommand {
+    let hasSeveral =
+      parsed.positional.count > 1 || parsed.positional.contains(where: InputFile.isFolder)
+    guard hasSeveral, parsed.isGiven(CompareOptions.vary.spec) else { return try Self(parsed) }
+    // A sweep only warns of different loads.
+    let foreign = parsed.optionNames(unknownTo: SweepCommand.spec).filter {
+      $0 != CompareOptions.allowMismatch.spec.name
+    }
+    if let name = foreign.first {
+      throw parsed.error(
+        "Several scenarios with '--vary' are a sweep, which has no option '\(name)'."
+      )
+    }
+    return try SweepCommand(parsed)
+  }
+
   init(_ parsed: ParsedArguments) throws(UsageError) {
     own = try CompareOptions(parsed)
     whatIf = try WhatIfOptions(parsed, isEachListADesign: own.variants.isEmpty)
@@ -63,14 +81,14 @@ struct CompareCommand: Subcommand {
       }
       sources = whatIf.sources.isEmpty ? try Self.sources(parsed, notes: &notes) : given
     } else {
-      guard given.count == 1 else { throw parsed.error("'--vary' works with only one scenario.") }
+      precondition(given.count == 1, "several scenarios with --vary are a sweep")
       sources = given
     }
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
     outputs = try OutputPlan(parsed, paths: shared.paths, inputs: sources.flatMap(\.files))
   }
 
-  private static func sources(_ parsed: ParsedArguments, notes: inout [String]) throws(UsageError)
+  static func sources(_ parsed: ParsedArguments, notes: inout [String]) throws(UsageError)
     -> [ScenarioSource]
   {
     let given = parsed.positional

@@ -35,7 +35,7 @@ struct PlanCommand: Subcommand {
   }
 
   static let spec = CommandSpec(
-    name: "plan", purpose: .start,
+    name: "plan",
     summary: "Stretch or federate? Recommend a design for you.",
     overview:
       "Recommend how to run Kubernetes across regions: one cluster, a stretched one, or "

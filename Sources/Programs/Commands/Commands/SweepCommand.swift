@@ -1,9 +1,11 @@
+import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
+import FedsimText
 
-/// `fedsim sweep`: simulates a scenario with several values of one or two settings, or searches for
-/// the value at which an expectation stops being met.
+/// `fedsim sweep`: simulates up to four scenarios with several values of one or two settings, or
+/// searches for the value at which an expectation stops being met.
 struct SweepCommand: Subcommand {
   static let vary = ValueOption<SweepDimension>(
     "--vary <path=values>",
@@ -19,14 +21,19 @@ struct SweepCommand: Subcommand {
     "--seeds <a..b>", "Seeds to simulate each value with. (default: 1..3)", read: SeedRange.read)
 
   static let spec = CommandSpec(
-    name: "sweep",
-    summary: "Simulate a scenario over a range of settings.",
+    name: "sweep", purpose: .start,
+    summary: "Chart one or more designs over a range of settings.",
     overview:
-      "Simulate a scenario with different values of one or two settings. With --find, search for "
-      + "the value at which an expectation stops being met.",
-    usage: "--vary <path=values> [<options>] <scenario>",
-    arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
-    count: 0...1,
+      "Simulate up to four scenarios with different values of one or two settings, and chart the "
+      + "figure that moves most. With --find, search for the value at which an expectation stops "
+      + "being met.",
+    usage: "--vary <path=values> [<options>] <scenario> ...",
+    arguments: [
+      .init(
+        "<scenario>",
+        "Up to four scenario files, '-' for stdin, or 'builtin:<name>', or one folder.")
+    ],
+    count: 0...4,
     options: [
       vary.spec, find.spec,
     ] + WhatIfOptions.specs + [
@@ -34,7 +41,7 @@ struct SweepCommand: Subcommand {
       SimulationOptions.html.spec, SimulationOptions.jobs.spec,
     ] + KeepOptions.specs,
     examples: [
-      "fedsim sweep builtin:three-regions --vary rtt=20ms,200ms --seeds 1",
+      "fedsim sweep builtin:{stretched,federated}-three-regions --vary rtt=20ms,200ms",
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
       "fedsim sweep --members us-east-1,us-east-2,us-west-2 --vary rtt=1ms,50ms",
     ])
@@ -45,7 +52,9 @@ struct SweepCommand: Subcommand {
   static let toolFormats = ToolFormat.severalRuns
 
   private let whatIf: WhatIfOptions
-  private let source: ScenarioSource
+  private let sources: [ScenarioSource]
+  /// Remarks about the files of a folder that were skipped.
+  private var notes: [String] = []
   private let variations: [SweepDimension]
   private let rule: String?
   private let seeds: SeedRange
@@ -57,14 +66,18 @@ struct SweepCommand: Subcommand {
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     whatIf = try WhatIfOptions(parsed)
-    source = whatIf.sources.first ?? ScenarioSource(parsed.positional[0])
+    let isFolder = parsed.positional.count == 1 && InputFile.isFolder(parsed.positional[0])
+    sources =
+      isFolder
+      ? try CompareCommand.sources(parsed, notes: &notes)
+      : whatIf.sources + parsed.positional.map { ScenarioSource($0) }
     variations = try parsed.all(Self.vary)
     rule = try parsed.last(Self.find)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
     overrides = try parsed.all(SharedOptions.set)
     metrics = try parsed.joined(CompareOptions.metric)
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: sources.flatMap(\.files))
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     guard 1...2 ~= variations.count else {
       throw parsed.error(
@@ -83,7 +96,7 @@ struct SweepCommand: Subcommand {
           + "must be a list."
       )
     }
-    let runs = variations.reduce(seeds.seeds.count) { $0 * $1.points.count }
+    let runs = variations.reduce(seeds.seeds.count * sources.count) { $0 * $1.points.count }
     if runs > Self.maxRuns {
       throw parsed.error(
         "This sweep needs \(runs) runs, but the limit is \(Self.maxRuns). Use fewer values or "
@@ -95,22 +108,22 @@ struct SweepCommand: Subcommand {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     if !context.isShard { try outputs.checkCreatable() }
     whatIf.explain(in: context)
-    let source = try whatIf.applied(to: source, settings: overrides, in: context)
-    let reader = SweepPlanBuilder(
-      source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
-      variations: variations, rule: rule, metrics: metrics ?? [], context: context)
+    for note in notes { context.note(note) }
     let sweep = Sweep(
-      variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
+      variations: variations, jobs: jobs, metrics: metrics, designs: try designs(in: context),
+      context: context)
     let (grid, searches) = try sweep.initialGrid()
+    warnOfDifferentLoads(in: grid, context)
     if context.isShard {
       try sweep.simulateShard(grid, searches, seeds: seeds.seeds)
       return .done
     }
     var estimate = RunEstimate()
-    for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
+    let simulated = grid.withDistinctPlans
+    for variant in simulated { estimate.add(variant.plan, runs: seeds.seeds.count) }
     if let time = estimate.durationText(threads: jobs) {
       context.note(
-        "these \(grid.count * seeds.seeds.count) runs will take \(time)"
+        "these \(simulated.count * seeds.seeds.count) runs will take \(time)"
           + (context.cache.isEnabled
             ? " unless they are kept" : "; --keep <folder> lets you resume after an interruption"))
     }
@@ -125,5 +138,39 @@ struct SweepCommand: Subcommand {
     let measured = EvaluatedOutcomes(outcomes, outcomes.map { Judgement($0) })
     try context.publish(measured) { report.document($0, reportOptions(isFile: $1)) }
     return report.isInterrupted ? .interrupted : .done
+  }
+
+  /// Returns a builder for each scenario. A setting that only some of them have leaves the others
+  /// unchanged.
+  private func designs(in context: CommandContext) throws(CommandFailure) -> [SweepPlanBuilder] {
+    var designs: [SweepPlanBuilder] = []
+    for given in sources {
+      let source = try whatIf.applied(to: given, settings: overrides, in: context)
+      designs.append(
+        SweepPlanBuilder(
+          design: designs.count, source: source, bytes: try source.bytes(in: context.terminal),
+          overrides: overrides, variations: variations, rule: rule, metrics: metrics ?? [],
+          context: context))
+    }
+    guard designs.count > 1 else { return designs }
+    let plans = try designs.map { design throws(CommandFailure) in try design.unvariedPlan() }
+    for (index, plan) in plans.withDistinctNames(\.name).enumerated() {
+      designs[index].name = plan.name
+    }
+    for variation in variations {
+      let lacking = designs.indices.filter { !designs[$0].has(variation, in: plans[$0]) }
+      for index in lacking where lacking.count < designs.count {
+        designs[index].lackedPaths.append(variation.path)
+      }
+    }
+    return designs
+  }
+
+  private func warnOfDifferentLoads(in grid: [SweepPlanBuilder.Variant], _ context: CommandContext)
+  {
+    let firsts = sources.indices.compactMap { design in grid.first { $0.design == design } }
+    let differences = LoadMismatch.sentences(firsts.map { context.simulator.outcome($0.plan, []) })
+    guard !differences.isEmpty else { return }
+    context.warn("the scenarios have different loads:", details: differences)
   }
 }

@@ -46,7 +46,7 @@ package struct TraceCommand: Subcommand {
   }
 
   package static let spec = CommandSpec(
-    name: "trace", purpose: .insight,
+    name: "trace", purpose: .start,
     summary: "Watch Raft, synchronization, discovery or a failover.",
     overview:
       "Simulate a scenario, and draw step by step how Raft handles a write, a read or an election, "

@@ -12,10 +12,17 @@ package protocol Subcommand: Sendable {
   /// Takes the values out of a parsed command line, and refuses those that do not fit together.
   init(_ arguments: ParsedArguments) throws(UsageError)
 
+  /// Returns the command that `arguments` stand for, which is usually this one.
+  static func command(for arguments: ParsedArguments) throws(UsageError) -> any Subcommand
+
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode
 }
 
 extension Subcommand {
   package static var formats: [GlobalOptions.Format] { GlobalOptions.Format.allCases }
   package static var toolFormats: [ToolFormat] { [] }
+
+  package static func command(for arguments: ParsedArguments) throws(UsageError) -> any Subcommand {
+    try Self(arguments)
+  }
 }

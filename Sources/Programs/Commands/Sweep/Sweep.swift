@@ -11,12 +11,13 @@ struct Sweep {
   let jobs: Int
   /// The metrics to show; nil for the default ones.
   let metrics: [Metric]?
-  let reader: SweepPlanBuilder
+  /// The builder of each design's plans. There is at least one.
+  let designs: [SweepPlanBuilder]
   let context: CommandContext
 
   /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
   private var searched: (index: Int, setting: SearchedSetting)? {
-    guard reader.rule != nil else { return nil }
+    guard designs[0].rule != nil else { return nil }
     for (index, variation) in variations.enumerated() {
       guard case .range(let range) = variation.values else { continue }
       return (index, SearchedSetting(path: variation.path, requestedRange: range))
@@ -24,8 +25,9 @@ struct Sweep {
     return nil
   }
 
-  /// The search for a limit while the other dimension has one fixed value.
+  /// The search for a limit of one design while the other dimension has one fixed value.
   struct BisectionSearch {
+    let design: Int
     /// The value of the other dimension; empty if only one setting is varied.
     let other: String
     var limit: LimitSearch
@@ -36,6 +38,13 @@ struct Sweep {
   /// Returns the combinations of values to simulate first and, with `--find`, the bisection
   /// searches that start from their results.
   func initialGrid() throws(CommandFailure) -> (
+    points: [SweepPlanBuilder.Variant], searches: [BisectionSearch]
+  ) {
+    let grids = try designs.map { design throws(CommandFailure) in try initialGrid(of: design) }
+    return (grids.flatMap(\.points), grids.flatMap(\.searches))
+  }
+
+  private func initialGrid(of reader: SweepPlanBuilder) throws(CommandFailure) -> (
     points: [SweepPlanBuilder.Variant], searches: [BisectionSearch]
   ) {
     guard let (index, setting) = searched else {
@@ -51,8 +60,8 @@ struct Sweep {
       guard let range = setting.acceptedRange(in: plan) else {
         throw CommandFailure(
           .badInput,
-          "\(settingPrefix(other))etcd would not start with any value of '\(setting.path)' in this "
-            + "range: \(setting.restriction)."
+          "\(prefix(reader.design, other))etcd would not start with any value of "
+            + "'\(setting.path)' in this range: \(setting.restriction)."
         )
       }
       let isCut =
@@ -61,7 +70,9 @@ struct Sweep {
         "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
         + "\(setting.restriction)."
       let notes = (isCut ? [cut] : []) + [setting.tuningAdvice(for: plan)].compactMap(\.self)
-      searches.append(BisectionSearch(other: other, limit: LimitSearch(range), notes: notes))
+      searches.append(
+        BisectionSearch(
+          design: reader.design, other: other, limit: LimitSearch(range), notes: notes))
       points += range.points.map { pointValues(searched: range.text($0), other: other) }
     }
     // The first variation changes slowest, as in a sweep without a search.
@@ -73,26 +84,30 @@ struct Sweep {
     return (try reader.variants(at: points), searches)
   }
 
+  /// Returns the report before any point has been simulated. `first` is any variant of the sweep.
+  func emptyReport(first: SweepPlanBuilder.Variant?) -> SweepReport {
+    let described = designs.map {
+      SweepReport.Design(name: $0.name ?? "", lackedPaths: $0.lackedPaths)
+    }
+    return SweepReport(
+      paths: variations.map(\.path), designs: described, points: [], rule: first?.rule)
+  }
+
   /// Simulates the `grid` and narrows the `searches`. After an interruption, points that lack a
   /// seed are left out and no limit is reported.
   func simulate(
     _ grid: [SweepPlanBuilder.Variant], _ searches: [BisectionSearch], seeds: [UInt64]
   ) throws(CommandFailure) -> SweepReport {
-    var report = SweepReport(paths: variations.map(\.path), points: [], rule: grid.first?.rule)
+    var report = emptyReport(first: grid.first)
     var searches = searches
     var wanted = grid.map { (variant: $0, seeds: seeds) }
     var isGrid = true
     while !wanted.isEmpty {
-      let runs = Self.runs(of: wanted)
-      let results = try simulate(runs, of: wanted, isGrid: isGrid)
-      let unfinished = runs.unfinishedCount(results)
+      let (results, unfinished) = try simulate(Self.runs(of: wanted), of: wanted, isGrid: isGrid)
       for (variant, results) in zip(wanted.map(\.variant), results) {
         let complete = results.filter(\.isComplete)
         if isGrid, complete.count == seeds.count {
-          let outcome = context.simulator.outcome(variant.plan, complete)
-          let isRefused = variant.plan.groups.contains(where: \.isRefusedByEtcd)
-          report.points.append(
-            SweepPoint(values: variant.values, outcome: outcome, isRefusedByEtcd: isRefused))
+          report.points.append(point(of: variant, complete))
         }
         recordVerdicts(variant, complete, in: &searches)
       }
@@ -108,14 +123,28 @@ struct Sweep {
       wanted = try nextBisectionRuns(searches)
     }
     for search in searches {
-      guard let rule = reader.rule, let path = searched?.setting.path else { continue }
+      guard let rule = designs[0].rule, let path = searched?.setting.path else { continue }
       let text = search.limit.limitDescription(ofSetting: path)
       if !text.isEmpty {
-        report.answer.append("\(settingPrefix(search.other))\(rule) \(text).")
+        report.answer.append("\(prefix(search.design, search.other))\(rule) \(text).")
       }
-      report.answer += search.notes.filter { !report.answer.contains($0) }
+    }
+    for note in searches.flatMap(\.notes) where !report.answer.contains(note) {
+      report.answer.append(note)
     }
     return report
+  }
+
+  private func point(of variant: SweepPlanBuilder.Variant, _ results: [SeedResult]) -> SweepPoint {
+    var outcome = context.simulator.outcome(variant.plan, results)
+    // Exports name every point, also those that share their runs.
+    for (variation, value) in zip(variations, variant.values)
+    where designs[variant.design].lackedPaths.contains(variation.path) {
+      outcome.name += " " + variation.overrideText(for: value)
+    }
+    return SweepPoint(
+      design: variant.design, values: variant.values, outcome: outcome,
+      isRefusedByEtcd: variant.plan.groups.contains(where: \.isRefusedByEtcd))
   }
 
   /// Simulates this shard's part of the `grid` and of the `searches`. Each step of a search depends
@@ -129,10 +158,12 @@ struct Sweep {
     while !wanted.isEmpty, !context.interrupt.isRaised() {
       var runs = Self.runs(of: wanted)
       if !searches.isEmpty {
-        let indexes = wanted.map { searchIndex(of: $0.variant, in: searches) ?? 0 }
+        let indexes = wanted.map(\.variant).withDistinctPlans.map {
+          searchIndex(of: $0, in: searches) ?? 0
+        }
         runs.assignPositions { indexes[$0] * seeds.count + Int($1 - seeds[0]) }
       }
-      for (point, results) in zip(wanted, try simulate(runs, of: wanted, isGrid: isGrid)) {
+      for (point, results) in zip(wanted, try simulate(runs, of: wanted, isGrid: isGrid).results) {
         recordVerdicts(point.variant, results.filter(\.isComplete), in: &searches)
       }
       isGrid = false
@@ -145,22 +176,28 @@ struct Sweep {
   ) -> SimulationRuns {
     let seeds = Dictionary(
       wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
-    return SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
+    return SimulationRuns(wanted.map(\.variant).withDistinctPlans.map(\.plan)) {
+      seeds[$0.name] ?? []
+    }
   }
 
-  /// Returns the results of each variant in `wanted`, from which `runs` were made.
+  /// Returns the results of each variant in `wanted`, from which `runs` were made, and the number
+  /// of runs that did not finish.
   private func simulate(
     _ runs: SimulationRuns, of wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])],
     isGrid: Bool
-  ) throws(CommandFailure) -> [[SeedResult]] {
+  ) throws(CommandFailure) -> (results: [[SeedResult]], unfinished: Int) {
     let finished = SweepProgressLog(variants: wanted, sweep: self)
-    return try runs.simulate(
+    let results = try runs.simulate(
       label: isGrid ? "sweep" : "search for the limit", noun: "runs", threads: jobs, in: context,
       pendingLines: finished.takeLines
     ) { plan, result in
       finished.record(result, of: plan)
       return false
     }.results
+    // Never iterated.
+    let byPlan = Dictionary(uniqueKeysWithValues: zip(runs.plans.map(\.name), results))
+    return (wanted.map { byPlan[$0.variant.plan.name] ?? [] }, runs.unfinishedCount(results))
   }
 
   /// Returns the index of the search that `variant` belongs to; nil without `--find`.
@@ -169,7 +206,8 @@ struct Sweep {
   ) -> Int? {
     guard let index = searched?.index else { return nil }
     return searches.firstIndex {
-      pointValues(searched: variant.values[index], other: $0.other) == variant.values
+      $0.design == variant.design
+        && pointValues(searched: variant.values[index], other: $0.other) == variant.values
     }
   }
 
@@ -178,10 +216,15 @@ struct Sweep {
     variations.indices.map { $0 == searched?.index ? searchedValue : other }
   }
 
-  /// Returns a sentence prefix such as "With heartbeat=50ms, "; empty if one setting is varied.
-  private func settingPrefix(_ other: String) -> String {
-    guard let index = searched?.index, variations.count > 1 else { return "" }
-    return "With \(variations[1 - index].overrideText(for: other)), "
+  /// Returns the start of a sentence about a search, such as "In local with heartbeat=50ms, ";
+  /// empty if there is only one search.
+  private func prefix(_ design: Int, _ other: String) -> String {
+    let name = designs.count > 1 ? emptyReport(first: nil).shortNames[design] : nil
+    let condition = searched.flatMap {
+      variations.count > 1 ? variations[1 - $0.index].overrideText(for: other) : nil
+    }
+    guard let name else { return condition.map { "With \($0), " } ?? "" }
+    return "In \(name)\(condition.map { " with \($0)" } ?? ""), "
   }
 
   private func recordVerdicts(
@@ -206,17 +249,16 @@ struct Sweep {
   private func nextBisectionRuns(
     _ searches: [BisectionSearch]
   ) throws(CommandFailure) -> [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])] {
-    let wanted = searches.flatMap { search in
-      search.limit.nextProbes.map {
-        (
-          values: pointValues(searched: search.limit.range.text($0.value), other: search.other),
-          seeds: $0.seeds
-        )
+    var wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])] = []
+    for search in searches {
+      let probes = search.limit.nextProbes
+      let values = probes.map {
+        pointValues(searched: search.limit.range.text($0.value), other: search.other)
       }
+      let variants = try designs[search.design].variants(at: values, warns: false)
+      wanted += zip(variants, probes).map { ($0, $1.seeds) }
     }
-    return zip(try reader.variants(at: wanted.map(\.values), warns: false), wanted).map {
-      ($0, $1.seeds)
-    }
+    return wanted
   }
 }
 

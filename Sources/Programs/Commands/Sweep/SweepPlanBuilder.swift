@@ -1,18 +1,22 @@
+import FedsimJSON
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 
-/// Builds the plans of a sweep by reading its scenario with different overrides.
+/// Builds the plans of one design of a sweep, by reading its scenario with different overrides.
 struct SweepPlanBuilder {
   /// The plan for one point of the sweep, with its value in each dimension.
   struct Variant: Sendable {
+    let design: Int
     var values: [String]
     @Indirect var plan: Plan
     /// The `--find` expectation, resolved against this plan; nil without `--find`.
     var rule: ExpectRule?
   }
 
+  /// The index of the design.
+  let design: Int
   let source: ScenarioSource
   let bytes: [UInt8]
   let overrides: [String]
@@ -21,11 +25,38 @@ struct SweepPlanBuilder {
   /// The metrics that `--metric` names.
   let metrics: [Metric]
   let context: CommandContext
+  /// The name among several designs; nil for the only one.
+  var name: String?
+  /// The varied settings that the design does not have, and that are not applied to it.
+  var lackedPaths: [String] = []
 
   /// Whether the sweep looks at the load that kubelets cause, which no run may then skip.
   private var examinesKubelets: Bool {
     variations.contains { $0.path.split(separator: ".").contains("nodes") }
       || metrics.contains(where: Plan.metricsOfKubeletCalls.contains)
+  }
+
+  /// Returns the scenario without any varied setting, or prints why it is not valid and throws.
+  func unvariedPlan() throws(CommandFailure) -> Plan {
+    let loader = ScenarioLoader(context: context, overrides: overrides)
+    let result = loader.read(source, bytes, varying: [])
+    guard let plan = result.plan ?? loader.show(result, of: source) else {
+      throw CommandFailure(.badInput)
+    }
+    return plan
+  }
+
+  /// Returns whether the design, whose `unvariedPlan` is given, has the setting of `variation`. It
+  /// needs the section that the path names, and must accept at least one of the values.
+  func has(_ variation: SweepDimension, in plan: Plan) -> Bool {
+    let section = String(variation.path.prefix { $0 != "." })
+    let isOptional = ["federation", "kubernetes", "gitops", "services"].contains(section)
+    if isOptional, (try? JSONParser.parseStrictly(Array(plan.document.utf8)))?[section] == nil {
+      return false
+    }
+    return variation.points.contains { value in
+      source.read(bytes, overrides: overrides + [variation.overrideText(for: value)]).plan != nil
+    }
   }
 
   /// Returns a variant for each of `values`. Prints the diagnostics of the first invalid one and
@@ -37,16 +68,19 @@ struct SweepPlanBuilder {
     var seen: Set<DiagnosticCode> = []
     var found: [Variant] = []
     for values in values {
-      let settings = zip(variations, values).map { $0.overrideText(for: $1) }
+      let applied = zip(variations, values).filter { !lackedPaths.contains($0.0.path) }
+      let settings = applied.map { $0.overrideText(for: $1) }
       var result = loader.read(source, bytes, varying: settings)
       let isValid = result.plan != nil
       // Print each kind of warning only once.
       if isValid { result.diagnostics.removeAll { !warns || !seen.insert($0.code).inserted } }
       guard var plan = loader.show(result, of: source) else {
+        let scenario = name.map { "The scenario \($0)" } ?? "The scenario"
         throw CommandFailure(
-          .badInput, "The scenario cannot be simulated with \(settings.joined(separator: ", ")).")
+          .badInput, "\(scenario) cannot be simulated with \(settings.joined(separator: ", "))."
+        )
       }
-      var variant = Variant(values: values, plan: plan)
+      var variant = Variant(design: design, values: values, plan: plan)
       if let rule {
         let read = ExpectationText.read(rule, for: plan)
         guard let rule = read.rule else {
@@ -59,10 +93,18 @@ struct SweepPlanBuilder {
       for group in plan.kubernetes.map(\.group) where examinesKubelets {
         plan.groups[group].skipsIdleHeartbeats = plan.groups[group].skipsIdleHeartbeats ?? false
       }
-      plan.name += " " + settings.joined(separator: " ")
+      plan.name = ([name ?? plan.name] + settings).joined(separator: " ")
       variant.plan = plan
       found.append(variant)
     }
     return found
+  }
+}
+
+extension [SweepPlanBuilder.Variant] {
+  /// The first variant of each plan. The points of a design that lacks a setting share theirs.
+  var withDistinctPlans: [SweepPlanBuilder.Variant] {
+    var names: Set<String> = []
+    return filter { names.insert($0.plan.name).inserted }
   }
 }

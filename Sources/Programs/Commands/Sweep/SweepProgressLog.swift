@@ -30,9 +30,8 @@ final class SweepProgressLog: Sendable {
     }
     guard all.count == seeds.count else { return }
     let outcome = sweep.context.simulator.outcome(plan, all.sorted { $0.seed < $1.seed })
-    let report = SweepReport(
-      paths: sweep.variations.map(\.path),
-      points: [SweepPoint(values: variant.values, outcome: outcome)], rule: variant.rule)
+    var report = sweep.emptyReport(first: variant)
+    report.points = [SweepPoint(design: variant.design, values: variant.values, outcome: outcome)]
     var options = ReportOptions.plain
     options.metrics = sweep.metrics
     let line = report.progressLine(options)

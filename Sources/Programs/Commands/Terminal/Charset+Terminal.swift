@@ -1,9 +1,10 @@
 import FedsimReporting
 
 extension ReportOptions.Charset {
-  /// The glyphs that a stream can show: ASCII unless it is a terminal in a UTF-8 locale; there too
-  /// in Japanese, Korean and Chinese locales, where line and block glyphs may be two columns wide;
-  /// no braille on the kernel's console and the VT family, whose fonts lack it.
+  /// Returns the glyphs that a stream can show. A pipe gets ASCII, and so does a terminal whose
+  /// locale is not UTF-8, or is Japanese, Korean or Chinese, where block glyphs may be two columns
+  /// wide. A terminal without any locale, as in a container, gets block characters. So do the
+  /// kernel's console and the VT family, whose fonts lack braille.
   package static func decide(
     _ choice: CharsetChoice, for stream: ProcessEnvironment.Stream,
     in surroundings: ProcessEnvironment
@@ -14,15 +15,17 @@ extension ReportOptions.Charset {
     case .ascii: return .ascii
     case .auto: break
     }
-    guard stream.isTerminal, isNarrowUTF8(locale(in: surroundings)) else { return .ascii }
+    guard stream.isTerminal else { return .ascii }
     let terminal = surroundings.variables["TERM"] ?? ""
+    guard let locale = locale(in: surroundings) else { return terminal == "dumb" ? .ascii : .block }
+    guard isNarrowUTF8(locale) else { return .ascii }
     return terminal == "linux" || terminal.hasPrefix("vt") ? .block : .braille
   }
 
   /// The locale in force for characters: the first variable that is set and not empty (POSIX 8.2).
-  private static func locale(in surroundings: ProcessEnvironment) -> String {
+  private static func locale(in surroundings: ProcessEnvironment) -> String? {
     surroundings.filled("LC_ALL") ?? surroundings.filled("LC_CTYPE")
-      ?? surroundings.filled("LANG") ?? "C"
+      ?? surroundings.filled("LANG")
   }
 
   private static func isNarrowUTF8(_ locale: String) -> Bool {

@@ -113,7 +113,7 @@ package struct Overload {
       "\(subject) is overloaded\(period)\(runs): \(Self.rateText(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
       + " and \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
-      + (includesWarmUpBacklog ? ", including the backlog from the warm-up. " : ". ")
+      + (includesWarmUpBacklog && !isSpike ? ", including the backlog from the warm-up. " : ". ")
       + "The bottleneck is \(cause.textWithSetting(in: outcome))."
   }
 

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimSimKernel
+import FedsimText
 
 /// The curves that one plot compares: one for each scenario, or one for each client region if the
 /// report has a single scenario.
@@ -73,9 +74,13 @@ struct ChartPanel {
 extension ReportFrame {
 
   /// Returns the label at the end of one of `count` curves, followed by the curve's plot character
-  /// (such as `*`) if there are several curves and no braille.
+  /// (such as `*`) if there are several curves and no braille. The first part, a name, is cut if
+  /// the label is too long, so that a value keeps its unit.
   func curveEndLabel(_ parts: String..., pen: CurvePen, curveCount count: Int) -> String {
     let mark = charset == .braille || count == 1 ? "" : "(\(pen.mark))"
-    return (parts + [mark]).filter { !$0.isEmpty }.joined(separator: " ")
+    let rest = (parts.dropFirst() + [mark]).filter { !$0.isEmpty }
+    let room = options.width / 3 - 1 - rest.reduce(0) { $0 + $1.columns + 1 }
+    let name = parts.first?.cut(to: max(room, 2)) ?? ""
+    return ([name] + rest).filter { !$0.isEmpty }.joined(separator: " ")
   }
 }

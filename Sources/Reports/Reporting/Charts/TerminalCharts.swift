@@ -39,7 +39,7 @@ struct TerminalCharts {
     case .traffic: TrafficTable(outcomes: outcomes, frame: frame).lines()
     case .failover:
       FailoverTable(outcomes: outcomes, frame: frame).table?.lines(in: frame.width) ?? []
-    case .answer, .table, .summary, .objects, .why, .setup: []
+    case .answer, .table, .summary, .latency, .objects, .why, .setup: []
     }
   }
 
@@ -72,7 +72,7 @@ struct TerminalCharts {
     DistributionChart(kind: kind, metric: metric, outcomes: outcomes, frame: frame)
   }
 
-  private func timelineChart(of metric: Metric) -> TimelineChart? {
+  func timelineChart(of metric: Metric) -> TimelineChart? {
     runs.map { TimelineChart(metric: metric, outcomes: outcomes, runs: $0, frame: frame) }
   }
 

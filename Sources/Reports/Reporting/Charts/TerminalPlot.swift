@@ -13,17 +13,25 @@ struct TerminalPlot {
     var label: String
   }
 
+  /// The text at the right end of a curve, with the height and the row in which the curve ends.
+  struct EndLabel {
+    var text: Span
+    var height: Double
+    var row: Int
+  }
+
   let frame: ReportFrame
   /// The width of the labels on the left, in terminal columns.
   private let left: Int
   /// The width of the drawing area, in terminal columns.
   let columns: Int
 
-  /// Creates the widest plot that leaves room for the labels on both sides.
-  init(_ frame: ReportFrame, left: [String] = [], right: [String]) {
+  /// Creates the widest plot that leaves room for the labels on both sides. Those on the right get
+  /// at most one part in `rightShare` of the width.
+  init(_ frame: ReportFrame, left: [String] = [], right: [String], rightShare: Int = 3) {
     let width = frame.options.width
     (self.frame, self.left) = (frame, min(max(7, left.width), width * 2 / 5))
-    columns = width - self.left - 2 - min(right.width + 1, width / 3)
+    columns = max(2, width - self.left - 2 - min(right.width + 1, width / rightShare))
   }
 
   /// The number of dots across the drawing area. A braille character is two dots wide.
@@ -39,28 +47,29 @@ struct TerminalPlot {
       let near = rows < 9 ? row...row : max(0, row - 1)...min(rows - 1, row + 1)
       if labels[near].allSatisfy({ $0 == nil }) { labels[row] = tick.label }
     }
-    let ends = Self.endLabelRows(curves.map { $0.heights.compactMap(\.self).last }, canvas)
-    return (0..<rows).map { row in
-      var line = leftMargin(labels[row] ?? "", isTick: labels[row] != nil)
-      line.spans += canvas.spans(inRow: row)
-      if let index = ends.firstIndex(of: row) {
-        line.append(" " + curves[index].label, curves[index].pen.style)
+    let ends = curves.compactMap { curve in
+      curve.heights.compactMap(\.self).last.map {
+        EndLabel(
+          text: Span(curve.label, curve.pen.style), height: $0, row: canvas.row(atHeight: $0))
       }
-      return line
     }
+    return lines(area: (0..<rows).map(canvas.spans), tickLabels: labels, ends: ends)
   }
 
-  /// Returns the row for each curve's label: as near to the curve's end as possible, without two
-  /// labels sharing a row.
-  private static func endLabelRows(_ ends: [Double?], _ canvas: DotCanvas) -> [Int?] {
-    let order = ends.indices.filter { ends[$0] != nil }.sorted { ends[$0] ?? 0 > ends[$1] ?? 0 }
-    var (rows, next) = ([Int?](repeating: nil, count: ends.count), 0)
-    for (rank, index) in order.enumerated() {
-      let row = max(
-        next, min(canvas.row(atHeight: ends[index] ?? 0), canvas.rows - order.count + rank))
-      (rows[index], next) = (row, row + 1)
+  /// Returns the rows of `area` between their labels. Each of `ends` is as near to its row as
+  /// possible, without two sharing one.
+  func lines(area: [[Span]], tickLabels: [String?], ends: [EndLabel]) -> [Line] {
+    precondition(area.count == tickLabels.count, "each row needs a label or nil")
+    var lines = zip(area, tickLabels).map { cells, label in
+      Line(leftMargin(label ?? "", isTick: label != nil).spans + cells)
     }
-    return rows
+    var next = 0
+    for (rank, end) in ends.sorted(by: { $0.height > $1.height }).prefix(area.count).enumerated() {
+      let row = max(next, min(end.row, area.count - ends.count + rank))
+      lines[row].append(" " + end.text.text, end.text.style)
+      next = row + 1
+    }
+    return lines
   }
 
   /// Returns one row of `cells` with a label on each side.
@@ -68,7 +77,8 @@ struct TerminalPlot {
     _ label: String, _ cells: String, _ rightLabel: String = "", style: Style = .plain
   ) -> Line {
     var line = leftMargin(label, isTick: false)
-    line.append(cells.paddedRight(to: columns) + " " + rightLabel, style)
+    line.append(
+      rightLabel.isEmpty ? cells : cells.paddedRight(to: columns) + " " + rightLabel, style)
     return line
   }
 

@@ -64,7 +64,7 @@ extension ReportOptions.Charset {
 
   /// Returns a vertical bar that fills `eighths` eighths of one cell.
   func verticalBar(eighths: Int) -> Character {
-    let levels = self == .ascii ? Array(" .:-=+*#@") : Array(" ▁▂▃▄▅▆▇█")
+    let levels = self == .ascii ? Array(" ..--==##") : Array(" ▁▂▃▄▅▆▇█")
     return levels[min(max(eighths, 0), 8)]
   }
 

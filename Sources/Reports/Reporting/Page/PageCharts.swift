@@ -20,7 +20,7 @@ struct PageCharts {
     let values = histograms.map {
       $0.count > 0 ? $0.quantiles(partsPerMillion: ranks.percentileRanks(count: 201)) : []
     }
-    let axis = HTMLYAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
+    let axis = ValueAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
     let curves = zip(outcomes.pageNames, values).map { name, values in
       LineChart.Curve(
         name: name,

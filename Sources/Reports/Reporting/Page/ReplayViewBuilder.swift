@@ -165,7 +165,7 @@ struct ReplayViewBuilder {
     ) {
       let values = runs.flatMap(series).flatMap(\.values).compactMap(\.self)
       guard values.contains(where: { $0 > 0 }) else { return }
-      let axis = HTMLYAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
+      let axis = ValueAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
       let curves = series(self).map { series in
         let points = series.values.enumerated().map { index, value in
           value.map {

@@ -119,7 +119,9 @@ package struct ScenarioReport: Exportable {
     func forEachScenario(_ lines: (Outcome) -> [Line]) -> [ReportBlock] {
       [.lines(joined(shown.indices.map { shown.scenarioHeading($0) + lines(shown[$0]) }))]
     }
+    let charts = TerminalCharts(outcomes: shown, judgements: judgements, frame: frame)
     return switch kind {
+    case .latency: [.lines(LatencyOverview(summary: summary, charts: charts).lines())]
     case .answer: summary.table.blocks(in: frame) + regionTable
     case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
@@ -127,8 +129,7 @@ package struct ScenarioReport: Exportable {
     case .objects where !summary.objects.isEmpty:
       StripChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
     case .why: [.lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())]
-    default:
-      [.lines(TerminalCharts(outcomes: shown, judgements: judgements, frame: frame).lines(kind))]
+    default: [.lines(charts.lines(kind))]
     }
   }
 

@@ -42,33 +42,3 @@ extension JSONNode {
     if case .number(let text) = value { Int64(text) } else { nil }
   }
 }
-
-extension SweepData {
-  /// Reads the JSON document of a sweep. Fails if it has no points or a point is incomplete.
-  fileprivate init?(_ document: JSONNode) {
-    guard let paths = document["paths"]?.strings, let points = document["points"]?.elements,
-      let numbers = points.first?["numbers"]?.elements
-    else { return nil }
-    let measures = numbers.compactMap { number -> Measure? in
-      guard let metric = number["metric"]?.string.flatMap(Metric.init(rawValue:)),
-        let statistic = number["statistic"]?.string.flatMap(Statistic.init(rawValue:))
-      else { return nil }
-      var measure = Measure.number(metric, statistic, .none)
-      measure.title = number["title"]?.string ?? measure.title
-      return measure
-    }
-    let rows = points.compactMap { point -> Row? in
-      guard let values = point["values"]?.strings, values.count == paths.count,
-        let numbers = point["numbers"]?.elements, numbers.count == measures.count
-      else { return nil }
-      return Row(
-        values: values, numbers: numbers.map { $0["value"]?.integer },
-        note: point["note"]?.string ?? "")
-    }
-    guard rows.count == points.count, measures.count == numbers.count else { return nil }
-    self.init(
-      title: document["title"]?.string ?? "A sweep", paths: paths, measures: measures, rows: rows,
-      searchResults: document["answer"]?.strings ?? [], limit: document["limit"]?.integer,
-      notes: document["notes"]?.strings ?? [])
-  }
-}

@@ -5,8 +5,8 @@ import FedsimText
 /// The way of the average write from a design's slowest region, taken from its latency components.
 struct AverageWrite {
   private(set) var diagram: Diagram = Diagram(lanes: [], steps: [], origin: 0)
-  /// The round trips between regions for which the write waits, as a noun phrase.
-  let trips: String
+  /// The purpose of each round trip between regions for which the write waits.
+  let goals: [String]
   /// Whether any of them is between etcd's members.
   let isStretched: Bool
   /// The write as a noun phrase, with its region.
@@ -40,14 +40,14 @@ struct AverageWrite {
       ?? leader
     let voter = outcome.regionIndex(ofMember: split.deciders.first?.member ?? "") ?? leader
     let stops = [client, sender, member, leader, voter]
-    let goals = [
+    let purposes = [
       "to an API server", "to an etcd member", "to the etcd leader", "for a Raft quorum",
     ]
-    let crossed = goals.indices.filter { stops[$0] != stops[$0 + 1] }
+    let crossed = purposes.indices.filter { stops[$0] != stops[$0 + 1] }
     let distance = crossed.reduce(0) { $0 &+ latency.trip(stops[$1], stops[$1 + 1]) }
     let mean = split.meanTotal &+ apiTrip
     guard distance > max(median, mean) / 2, distance / 3 < mean / 2 else { return nil }
-    trips = "the round trip\(crossed.count > 1 ? "s" : "") \(crossed.map { goals[$0] }.listed)"
+    goals = crossed.map { purposes[$0] }
     isStretched = member != leader || leader != voter
     let names = outcome.regions.map(outcome.withoutProvider)
     subject =
@@ -58,6 +58,9 @@ struct AverageWrite {
     }
     addSteps(along: stops + stops.dropLast().reversed(), split.mean, apiTrip: apiTrip)
   }
+
+  /// Those round trips as a noun phrase.
+  var trips: String { "the round trip\(goals.count > 1 ? "s" : "") \(goals.listed)" }
 
   /// Adds a message for each part of `path` that leaves its region.
   private mutating func addSteps(along path: [Int], _ parts: [Int64], apiTrip: Int64) {

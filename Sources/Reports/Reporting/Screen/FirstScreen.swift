@@ -128,10 +128,7 @@ package struct FirstScreen {
       return !report.isComparison
         || bounds.contains { low in bounds.contains { row.isClearlyWorse($0, than: low) } }
     }
-    return row.map {
-      let isDivided = table.columns.first?.divides(all.cards[0][$0]?.metric) == true
-      return LatencyStrips(row: $0, columns: isDivided ? table.columns : table.designs)
-    }
+    return row.map(table.latencyStrips)
   }
 
   /// The diagram of the slowest write that distance explains.
@@ -187,7 +184,8 @@ package struct FirstScreen {
       !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil
       ? ", --advise" : ""
     return frame.wrapped(
-      "\(counted(count, "seed")).\(expectations) More: --chart answer,why\(advice).", .faint)
+      "\(counted(count, "seed")).\(expectations) More: --chart latency,answer,why\(advice).", .faint
+    )
 
   }
 }

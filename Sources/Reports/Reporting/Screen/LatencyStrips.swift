@@ -3,7 +3,8 @@ import FedsimScorecards
 import FedsimStatistics
 import FedsimText
 
-/// The distribution of one latency, as a histogram of one line for each column of a screen.
+/// The distribution of one latency, on one line for each column of a screen: a histogram, or in
+/// ASCII a box with whiskers.
 struct LatencyStrips {
   let row: ScoreRow
   let columns: [ScreenColumn]
@@ -35,9 +36,10 @@ struct LatencyStrips {
     let title = "\(metric.entry.title.capitalizedFirst)\(period)\(scope) (log scale)"
     let room = frame.options.width - head.count
     let strips = histograms.enumerated().map { index, histogram in
-      let shares = DistributionChart.sampleShares(histogram, axis, binCount: plot.columns)
-      let top = max(shares.max() ?? 0, 1e-9)
-      let cells = shares.map { frame.charset.verticalBar(eighths: Int($0 / top * 8 + 0.9)) }
+      let cells =
+        frame.charset == .ascii
+        ? Self.box(of: histogram, axis, width: plot.columns)
+        : bars(of: histogram, axis, width: plot.columns, frame.charset)
       let texts = [.p50, .p99].compactMap(histogram.value).map(Quantity.duration.plainText)
       return plot.labeledRow(
         columns[index].name, String(cells), texts.isEmpty ? "no answer" : aligned(texts),
@@ -46,5 +48,29 @@ struct LatencyStrips {
     var lines = title.wrapped(to: room).map { Line($0.paddedRight(to: room), .title) }
     lines[lines.count - 1].append(head)
     return lines + strips + plot.xAxisLines(axis.ticks)
+  }
+
+  private func bars(
+    of histogram: Histogram, _ axis: LogAxis, width: Int, _ charset: ReportOptions.Charset
+  ) -> [Character] {
+    let shares = DistributionChart.sampleShares(histogram, axis, binCount: width)
+    let top = max(shares.max() ?? 0, 1e-9)
+    return shares.map { charset.verticalBar(eighths: Int($0 / top * 8 + 0.9)) }
+  }
+
+  /// Returns `|---[==#==]-----|`: whiskers at p1 and p99, and a box from p25 to p75 with the
+  /// median.
+  static func box(of histogram: Histogram, _ axis: LogAxis, width: Int) -> [Character] {
+    var cells = [Character](repeating: " ", count: width)
+    guard histogram.count > 0 else { return cells }
+    let ranks: [Int64] = [10_000, 250_000, 500_000, 750_000, 990_000]
+    let columns = histogram.quantiles(partsPerMillion: ranks).map {
+      Int(axis.position($0) * Double(width - 1) + 0.5)
+    }
+    for column in columns[0]...columns[4] { cells[column] = "-" }
+    for column in columns[1]...columns[3] { cells[column] = "=" }
+    // Where marks fall together, the inner one wins.
+    for (rank, mark) in zip([0, 4, 1, 3, 2], "||[]#") { cells[columns[rank]] = mark }
+    return cells
   }
 }

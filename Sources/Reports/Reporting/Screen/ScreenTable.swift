@@ -77,6 +77,12 @@ struct ScreenTable {
     }
   }
 
+  /// Returns the distribution of the latency of `row` in each column that has a share of it.
+  func latencyStrips(of row: ScoreRow) -> LatencyStrips {
+    let isDivided = columns.first?.divides(table.cards[0][row]?.metric) == true
+    return LatencyStrips(row: row, columns: isDivided ? columns : designs)
+  }
+
   /// Returns the tables with the first `count` rows. The rows of a whole scenario share a table
   /// with the `expectations`.
   func blocks(count: Int, without omitted: ScoreRow?, expectations: [ExpectationTable.Row])

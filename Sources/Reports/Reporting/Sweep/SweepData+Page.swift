@@ -5,21 +5,17 @@ extension SweepData {
   var cover: PageCover {
     let settings = paths.map { SettingName($0).withArticle }.listed
     let (sentences, notes) = (summary.map(withRuleInWords), notes.map(withSettingsInWords))
-    // The first note describes the overload, which only a search is expected to reach.
-    let hasAlert = !isSearch && rows.contains { $0.note == "overloaded" }
+    // Only a search is expected to reach an overload.
+    let alerts = isSearch ? [] : notes.filter { $0.contains(" is overloaded") }
     return PageCover(
-      title: "Effect of \(settings)" + (measures.first.map { " on \($0.title)" } ?? ""),
-      subtitle: "Scenario: \(title)", legend: 2...4 ~= series.count ? series.map(\.name) : [],
-      alerts: hasAlert ? Array(notes.withLeadSentence.prefix(1)) : [],
+      title: "Effect of \(settings)" + (columns.isEmpty ? "" : " on the \(subjectOfChart)"),
+      subtitle: "\(designs.count > 1 ? "Designs" : "Scenario"): \(title)",
+      alerts: alerts,
       summary: sentences.prefix(1) + [sentences.dropFirst().joined(separator: " ")]
-        + (hasAlert ? Array(notes.withLeadSentence.dropFirst()) : notes), tiles: tiles,
-      footer: footer)
+        + notes.filter { !alerts.contains($0) }, tiles: tiles, footer: footer)
   }
 
   // MARK: - Text
-
-  /// Whether the sweep was a `--find` search, detected by a comparison sign in its result sentence.
-  private var isSearch: Bool { searchResults.first?.contains(where: "<>≤≥".contains) == true }
 
   /// Returns a sentence of the summary with its rule and its settings spelled out.
   private func withRuleInWords(_ sentence: String) -> String {
@@ -27,19 +23,14 @@ extension SweepData {
     if let sign = words.firstIndex(where: { $0.contains(where: "<>≤≥".contains) }),
       let requirement
     {
-      // The rule ends with its limit, and a condition on the other setting may precede it.
-      let start = words[..<sign].firstIndex { $0.hasSuffix(",") && isAssignment($0) }.map { $0 + 1 }
+      // The rule ends with its limit, and a design or a condition may precede it.
+      let start = words[..<sign].firstIndex { $0.hasSuffix(",") }.map { $0 + 1 }
       let end = words[sign].last.map("<>≤≥=".contains) == true ? sign + 1 : sign
       words[(start ?? 0)...min(end, words.count - 1)] = ["the requirement “\(requirement.text)”"]
     }
     let text = withSettingsInWords(words.joined(separator: " ")).replacing(
       "” holds", with: "” is met")
     return text.hasPrefix("etcd") ? text : text.capitalizedFirst
-  }
-
-  /// Returns whether `word` sets a varied setting, as "rtt=20ms" does.
-  private func isAssignment(_ word: Substring) -> Bool {
-    paths.contains { word.hasPrefix($0 + "=") }
   }
 
   /// Replaces "rtt=222ms" with "a round trip of 222 ms", and "5s" in the same sentence with "5 s".
@@ -64,7 +55,7 @@ extension SweepData {
   /// The rule of the search in words, "write p99 below 500 ms", and its bound alone, "below 500
   /// ms"; nil without a limit.
   private var requirement: (text: String, bound: String)? {
-    guard let measure = measures.first, let limit, let sentence = searchResults.first else {
+    guard let column = columns.first, let limit, let sentence = summary.first else {
       return nil
     }
     let signs = [
@@ -72,134 +63,107 @@ extension SweepData {
       ("=>", "at least"), ("≥", "at least"), ("<", "below"), (">", "above"),
     ]
     return signs.first { sentence.contains($0.0) }.map {
-      let bound = "\($1) \(measure.quantity.shortText(limit))"
-      return ("\(measure.title) \(bound)", bound)
+      let bound = "\($1) \(column.quantity.shortText(limit))"
+      return ("\(column.title) \(bound)", bound)
     }
-  }
-
-  // MARK: - Series
-
-  /// The index of the setting on the x axis: the one that was searched, or that has more values.
-  private var xSetting: Int {
-    guard paths.count == 2 else { return 0 }
-    let named = searchResults.first?.split(separator: " ").last(where: isAssignment)
-    let counts = [0, 1].map { index in Set(rows.map { $0.values[index] }).count }
-    return paths.firstIndex { named?.hasPrefix($0 + "=") == true }
-      ?? (counts[1] > max(4, counts[0]) ? 1 : 0)
-  }
-
-  /// The rows grouped by the value of the setting that is not on the x axis, each with the boundary
-  /// that `--find` found. The boundary is parsed from the first `path=value` in `searchResults`.
-  private var series: [(name: BadgedName, rows: [Row], boundary: String?)] {
-    guard let path = paths.dropFirst(xSetting).first else { return [] }
-    func otherSettingAssignment(_ row: Row) -> String? {
-      paths.count == 2 ? "\(paths[1 - xSetting])=\(row.values[1 - xSetting])" : nil
-    }
-    let sentences = (isSearch ? searchResults : []).map {
-      $0.split(separator: " ").map(\.withoutPunctuation)
-    }
-    return rows.map(otherSettingAssignment).distinct.enumerated().map { index, setting in
-      let own = rows.filter { otherSettingAssignment($0) == setting }
-      let value = sentences.filter { words in setting.map { words.contains($0[...]) } ?? true }
-        .joined().first { $0.hasPrefix(path + "=") }.map { String($0.dropFirst(path.count + 1)) }
-      let name = BadgedName(
-        setting.map { withSettingsInWords("With \($0)") } ?? "",
-        letter: setting == nil ? "" : letter(index), style: .series(index))
-      // A sentence that names the start of the range says that there is no limit within it.
-      return (name, own, value == own[0].values[xSetting] ? nil : value)
-    }
-  }
-
-  func allRequestsFail(_ row: Row) -> Bool {
-    zip(measures, row.numbers).contains { $0.metric == .okRatio && $1 == 0 }
   }
 
   // MARK: - Parts
 
-  private var tiles: [KeyFigureTile] {
-    guard let measure = measures.first, !paths.isEmpty else { return [] }
-    func settingsPhrase(_ row: Row) -> String {
-      withSettingsInWords("With " + settingAssignments(paths, row.values).listed)
+  /// Returns the value up to which a search found its rule to hold for `curve`; nil if it found
+  /// none. It is parsed from the first `path=value` in the sentences about that curve.
+  private func boundary(of curve: Curve) -> String? {
+    let prefix = paths[xSetting] + "="
+    let design = designs.count > 1 ? designs[curve.figure.design] : nil
+    let sentences = (isSearch ? summary : []).filter { sentence in
+      design.map { name in [",", " with"].contains { sentence.hasPrefix("In \(name)\($0)") } }
+        ?? true
     }
+    var texts: [[Substring]] = sentences.map { $0.split(separator: " ").map(\.withoutPunctuation) }
+    if let condition = curve.condition { texts.removeAll { !$0.contains(condition[...]) } }
+    let assignment: Substring? = texts.joined().first { $0.hasPrefix(prefix) }
+    let value = assignment.map { String($0.dropFirst(prefix.count)) }
+    // A sentence that names the start of the range says that there is no limit within it.
+    return value == curve.rows.first?.values[xSetting] ? nil : value
+  }
+
+  /// Returns the name of each curve. The curves of one design share its color.
+  private func names(of curves: [Curve]) -> [BadgedName] {
+    curves.enumerated().map { index, curve in
+      let color = designs.count > 1 && paths.count == 1 ? curve.figure.design : index
+      return BadgedName(withSettingsInWords(curve.name), style: .series(color))
+    }
+  }
+
+  private var tiles: [KeyFigureTile] {
+    let curves = curves
     var tiles: [KeyFigureTile] = []
-    if series.contains(where: { $0.boundary != nil }), series.count <= 4 {
-      let values = series.map { $0.name.withText($0.boundary.map(withSpacedUnit) ?? "none found") }
+    let boundaries = curves.map(boundary)
+    if boundaries.contains(where: { $0 != nil }), curves.count <= 4 {
+      let values = zip(names(of: curves), boundaries).map { name, value in
+        let text = value.map(withSpacedUnit) ?? "none found"
+        return name.withText(name.text.isEmpty ? text : "\(name.text): \(text)")
+      }
       let note = "\(SettingName(paths[xSetting]).title) at which the requirement is still just met"
       tiles.append(KeyFigureTile(label: "Limit found", values: values, note: note))
     }
-    let scope = rows.allSatisfy(\.note.isEmpty) ? "" : ", apart from the points marked in the table"
-    if let (low, high) = extremes, low.firstNumber != high.firstNumber {
-      tiles += [("Lowest", low), ("Highest", high)].map { word, row in
-        KeyFigureTile(
-          "\(word) \(measure.title)", measure.text(row.firstNumber),
-          note: settingsPhrase(row) + scope)
-      }
-    } else if let value = extremes?.low.firstNumber {
-      let note = "The same at every point" + scope
-      tiles.append(KeyFigureTile(measure.title.capitalizedFirst, measure.text(value), note: note))
-    }
-    if let first = rows.first(where: allRequestsFail) {
-      let share = "\(rows.count(where: allRequestsFail)) of \(counted(rows.count, "point"))"
+    let failing = rows.filter { !$0.failure.isEmpty }
+    if let first = failing.first {
+      let settings = withSettingsInWords("with " + settingAssignments(paths, first.values).listed)
+      let share = "\(failing.count) of \(counted(rows.count, "point"))"
       tiles.append(
-        KeyFigureTile(
-          "No request succeeds", share, note: "First " + settingsPhrase(first).uncapitalizedFirst))
+        KeyFigureTile("A design fails", share, note: "First \(settings) (\(first.failure))"))
     }
-    tiles.append(
-      KeyFigureTile("Points simulated", "\(rows.count)", note: "Each is a row of the table below"))
-    return Array(tiles.prefix(4))
+    return tiles
   }
 
-  /// A line chart of the first measure against one setting, with a curve for each value of the
-  /// other; empty if there are too few values or too many curves.
+  /// The chart of the curves; empty if there are too few values or too many curves.
   var chart: [ReportBlock] {
-    let (series, xSetting) = (series, xSetting)
-    let present = rows.compactMap(\.firstNumber)
-    // There are only four colors.
-    guard let measure = measures.first, let least = present.min(), let most = present.max(),
-      1...4 ~= series.count
-    else { return [] }
-    var values = rows.map { $0.values[xSetting] }.distinct
-    if values.allSatisfy({ ParsedQuantity($0) != nil }) {
-      values.sort { ParsedQuantity($0)?.value ?? 0 < ParsedQuantity($1)?.value ?? 0 }
+    let (curves, values) = (curves, xValues.texts)
+    // There are only four colors, each of which can be dashed.
+    guard let axis = valueAxis, values.count > 1, curves.count <= (paths.count == 1 ? 8 : 4) else {
+      return []
     }
-    guard values.count > 1 else { return [] }
-    let axis = HTMLYAxis(
-      covering: present + [limit].compactMap(\.self), measure.quantity,
-      isLogarithmic: least > 0 && most / 20 > least)
-    let curves = series.map { one in
-      let placed = one.rows.map { (x: xPosition($0.values[xSetting], among: values) ?? 0, row: $0) }
-        .sorted { $0.x < $1.x }
-      let points = placed.map { x, row in
-        row.firstNumber.map {
-          LineChart.Point(x: x, y: axis.position($0), mark: row.note.isEmpty ? .dot : .ring)
-        }
-      }
-      let boundary = one.boundary.flatMap { value in
-        xPosition(value, among: values).map { AxisTick($0, "Limit: \(withSpacedUnit(value))") }
-      }
-      let crosses = placed.filter { allRequestsFail($0.row) }.map(\.x)
-      return LineChart.Curve(name: one.name, points: points, crosses: crosses, boundary: boundary)
+    let drawn = zip(curves, names(of: curves)).enumerated().map { index, named in
+      let isSecond = curves[..<index].contains { $0.figure.design == named.0.figure.design }
+      return line(
+        of: named.0, named.1, axis, isDashed: isSecond && designs.count > 1 && paths.count == 1)
     }
     // As many labels as fit on a phone.
-    let every = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 299) / 300
+    let every = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 199) / 200
     let ticks = stride(from: 0, to: values.count, by: every).map {
       AxisTick(Double($0) / Double(values.count - 1), withSpacedUnit(values[$0]))
     }
     let chart = LineChart(
-      title: measure.title.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
-      yTicks: axis.ticks(height: 280), curves: curves,
+      title: subjectOfChart.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
+      yTicks: axis.ticks(height: 280), curves: drawn,
       limit: limit.map {
         AxisTick(axis.position($0), "Requirement: \(requirement?.bound ?? "limit")")
       },
       height: 280, xTitle: SettingName(paths[xSetting]).title + " (simulated values, evenly spaced)"
     )
-    let notes = [
-      rows.contains(where: allRequestsFail) ? "✗ marks a point where no request succeeds." : nil,
-      rows.contains { !$0.note.isEmpty && $0.numbers[0] != nil }
-        ? "An open circle marks a point that is overloaded or that etcd refuses to start with."
-        : nil,
-    ]
-    return [.lineChart(chart)] + notes.compactMap { $0.map { .smallPrint($0) } }
+    let hasFailure = rows.contains { !$0.failure.isEmpty }
+    let note =
+      "✗ marks a point at which a design fails. Its figure, if it has one, is an open circle."
+    return [.lineChart(chart)] + (hasFailure ? [.smallPrint(note)] : [])
+  }
+
+  private func line(of curve: Curve, _ name: BadgedName, _ axis: ValueAxis, isDashed: Bool)
+    -> LineChart.Curve
+  {
+    let (values, setting) = (xValues.texts, xSetting)
+    let placed = curve.rows.map { (x: xPosition($0.values[setting], among: values) ?? 0, row: $0) }
+    let points = placed.map { x, row in
+      row.cells[curve.figure.column].value.map {
+        LineChart.Point(x: x, y: axis.position($0), mark: row.failure.isEmpty ? .dot : .ring)
+      }
+    }
+    let boundary = boundary(of: curve).flatMap { value in
+      xPosition(value, among: values).map { AxisTick($0, "Limit: \(withSpacedUnit(value))") }
+    }
+    return LineChart.Curve(
+      name: name, points: points, endLabel: curve.name.cut(to: 22), isDashed: isDashed,
+      crosses: placed.filter { !$0.row.failure.isEmpty }.map(\.x), boundary: boundary)
   }
 
   /// Returns the position of `value` on an axis of evenly spaced `values`; nil if it is outside.

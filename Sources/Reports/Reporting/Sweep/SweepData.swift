@@ -1,135 +1,179 @@
+import FedsimResults
+import FedsimScorecards
 import FedsimText
 
-/// The numbers and findings of a sweep, computed from its runs or read from its JSON document.
-struct SweepData: Reportable {
-  /// The results for one combination of the varied settings.
-  struct Row {
-    /// The value of each varied setting, as a scenario file writes it.
-    var values: [String]
-    /// The result for each measure; nil without data.
-    var numbers: [Int64?]
-    /// "overloaded" or "etcd refuses" if the numbers are not representative; usually empty.
-    var note: String = ""
-
-    /// The result for the first measure, which is the one that is charted.
-    var firstNumber: Int64? { numbers.first.flatMap(\.self) }
+/// The figures and findings of a sweep, computed from its runs or read from its JSON document.
+struct SweepData {
+  /// A figure that the sweep shows at every point.
+  struct Column {
+    /// The id of a scorecard's row, or a metric with its statistic.
+    var id: String
+    /// The names in a table, at the end of a line, and in a sentence.
+    var title: String
+    var noun: String
+    var phrase: String
+    var quantity: Quantity
+    /// The row of the scorecard; nil for a metric.
+    var row: ScoreRow?
+    /// The metric over all regions and the whole run; nil if the figure is not one of its
+    /// statistics.
+    var measure: Measure?
   }
 
-  /// The title of the scenario.
+  struct Cell {
+    /// The number; nil without data, and if it has no bound.
+    var value: Int64?
+    /// The number with its unit, or words such as "no answer".
+    var text: String
+  }
+
+  /// The results of one design for one combination of the varied settings.
+  struct Row {
+    var design: Int = 0
+    /// The value of each varied setting, as a scenario file writes it.
+    var values: [String]
+    /// A cell for each column.
+    var cells: [Cell]
+    /// How the design fails here, such as "overloaded"; usually empty.
+    var failure: String = ""
+  }
+
+  /// One column of one design, both by their indexes.
+  struct Figure: Hashable {
+    var design: Int
+    var column: Int
+  }
+
+  /// A line of the chart.
+  struct Curve {
+    let figure: Figure
+    /// The assignment of the varied setting that is not on the x axis; nil if there is none.
+    let condition: String?
+    /// The name among the other curves; empty for the only one.
+    let name: String
+    /// Its points, from left to right.
+    let rows: [Row]
+  }
+
+  /// The title of the scenario, or the names of several.
   var title: String
   /// The varied settings, as `--set` names them.
   var paths: [String]
-  var measures: [Measure]
+  /// The names of the designs. That of a single one is not shown.
+  var designs: [String] = [""]
+  var columns: [Column]
   var rows: [Row]
-  /// The sentences that report the result of a search or an interruption; empty without either.
-  var searchResults: [String]
-  /// The limit on the first measure that a search tested; nil if there was none.
+  /// The verdict, or the sentences that report a search or an interruption.
+  var summary: [String]
+  /// The figures that the chart shows, all in one unit, and the words for them.
+  var charted: [Figure] = [Figure(design: 0, column: 0)]
+  var chartSubject: String?
+  /// The limit on the first column that a search tested; nil if there was none.
   var limit: Int64?
-  /// Sentences about overload and about the measurement, shown after the table.
+  /// Further sentences, and those about the measurement.
   var notes: [String] = []
   /// The small print of the HTML page.
   var footer: [String] = SavedReport.footer
 
-  /// The result of the search, or else the range of the first measure.
-  var summary: [String] { searchResults.isEmpty ? [rangeSentence] : searchResults }
+  /// Whether the sweep was a `--find` search, detected by a comparison sign in its first sentence.
+  var isSearch: Bool { summary.first?.contains(where: "<>≤≥".contains) == true }
 
-  func report(in frame: ReportFrame) -> Report {
-    let sections = [
-      ReportSection(
-        in: [.terminal, .markdown], [.paragraph(summary.joined(separator: " "), isLiteral: true)]),
-      ReportSection(in: [.terminal], [.lines(bars(in: frame))]),
-      ReportSection("Trend", in: [.html], chart),
-      ReportSection("All simulated values", [.table(table(frame))]),
-      ReportSection(in: [.terminal, .markdown], [.group(ReportBlock.paragraphs(notes))]),
-    ]
-    return Report(cover: { cover }, sections: sections)
+  /// The index of the setting on the x axis: the one that was searched, or that has more values.
+  var xSetting: Int {
+    guard paths.count == 2 else { return 0 }
+    let named = isSearch ? summary.first?.split(separator: " ").last(where: isAssignment) : nil
+    let counts = [0, 1].map { index in Set(rows.map { $0.values[index] }).count }
+    return paths.firstIndex { named?.hasPrefix($0 + "=") == true }
+      ?? (counts[1] > max(4, counts[0]) ? 1 : 0)
   }
 
-  /// Returns a table with a row for each point, followed by its note.
-  private func table(_ frame: ReportFrame) -> ReportTable {
-    var table = ReportTable()
-    table.columns = paths.map { path in
-      // A terminal shows only the last key of a long path.
-      let isShortened = frame.format == .terminal && path.columns > 16
-      let title = isShortened ? path.split(separator: ".").last.map(String.init) ?? path : path
-      return .init(
-        title: title, alignment: .left, gap: 2, pageName: BadgedName(SettingName(path).title))
-    }
-    let isPage = frame.format == .html
-    for row in rows { table.addRow(isPage ? row.values.map(withSpacedUnit) : row.values) }
-    for (index, measure) in measures.enumerated() {
-      table.add(
-        .number(measure.title, gap: 2, priority: index),
-        rows.map { measure.text($0.numbers[index]) })
-    }
-    let notes = rows.map {
-      isPage && $0.note.isEmpty && allRequestsFail($0) ? "no request succeeds" : $0.note
-    }
-    if notes.contains(where: { !$0.isEmpty }) {
-      table.add(.text("note", gap: 2), cells: notes.map { Span($0, .bad) })
-    }
-    return table
+  /// Returns whether `word` sets a varied setting, as "rtt=20ms" does.
+  func isAssignment(_ word: Substring) -> Bool { paths.contains { word.hasPrefix($0 + "=") } }
+
+  /// The values on the x axis. They ascend if all are numbers, and then `sizes` has those.
+  var xValues: (texts: [String], sizes: [Double]?) {
+    let index = xSetting
+    let texts = rows.compactMap { $0.values.dropFirst(index).first }.distinct
+    let sizes = texts.compactMap { ParsedQuantity($0)?.value }
+    guard sizes.count == texts.count else { return (texts, nil) }
+    let ascending = zip(texts, sizes).sorted { $0.1 < $1.1 }
+    return (ascending.map(\.0), ascending.map(\.1))
   }
 
-  /// Returns a bar of the first measure for each point.
-  private func bars(in frame: ReportFrame) -> [Line] {
-    guard frame.draws, let range = rows.compactMap(\.firstNumber).filter({ $0 > 0 }).range else {
-      return []
+  /// A curve for each charted figure, and for each value of a second setting.
+  var curves: [Curve] {
+    let (x, order) = (xSetting, xValues.texts)
+    func condition(of row: Row) -> String? {
+      paths.count == 2 ? "\(paths[1 - x])=\(row.values[1 - x])" : nil
     }
-    let (names, texts) = (
-      rows.map { $0.values.joined(separator: ", ") },
-      rows.map {
-        allRequestsFail($0) && $0.firstNumber == nil
-          ? "no answer" : measures[0].text($0.firstNumber)
+    let namesColumn = charted.map(\.column).distinct.count > 1
+    return charted.filter { columns.indices ~= $0.column && !paths.isEmpty }.flatMap { figure in
+      let own = rows.filter { $0.design == figure.design }
+      return own.map(condition).distinct.map { setting in
+        let parts = [
+          designs.count > 1 ? designs[figure.design] : nil, setting,
+          namesColumn ? columns[figure.column].noun : nil,
+        ]
+        let points = order.flatMap { value in
+          own.filter { condition(of: $0) == setting && $0.values[x] == value }
+        }
+        return Curve(
+          figure: figure, condition: setting,
+          name: parts.compactMap(\.self).joined(separator: ": "),
+          rows: points)
       }
+    }
+  }
+
+  /// Returns an axis for the charted figures and the limit; nil if they have no values.
+  var valueAxis: ValueAxis? {
+    let values = curves.flatMap { curve in
+      curve.rows.compactMap { $0.cells[curve.figure.column].value }
+    }
+    guard let range = values.range, let column = charted.first?.column else { return nil }
+    let isWide = range.lowerBound > 0 && range.upperBound / 20 > range.lowerBound
+    return ValueAxis(
+      covering: values + [limit].compactMap(\.self), columns[column].quantity, isLogarithmic: isWide
     )
-    let plot = TerminalPlot(frame, left: names, right: texts)
-    // On a linear scale, a much larger value would make the other bars invisible.
-    let isWide = rows.count { $0.firstNumber ?? .max < range.upperBound / 50 } * 2 > rows.count
-    let axis = isWide ? LogAxis(covering: [range.lowerBound, range.upperBound]) : nil
-    return frame.titleLines(
-      "\(measures[0].title) by \(paths.listed)\(isWide ? " (log scale)" : "")")
-      + rows.indices.map { index in
-        let value = max(0, rows[index].firstNumber ?? 0)
-        let share = axis?.position(value) ?? Double(value) / Double(range.upperBound)
-        let bar = frame.charset.horizontalBar(share, of: plot.columns)
-        return plot.labeledRow(names[index], "\(bar) \(texts[index])", style: .series(0))
+  }
+
+  var subjectOfChart: String { chartSubject ?? columns.first?.title ?? "" }
+}
+
+extension SweepData.Column {
+  init(_ measure: Measure) {
+    self.init(
+      id: "\(measure.metric.rawValue).\(measure.statistic.rawValue)", title: measure.title,
+      noun: measure.title, phrase: measure.title, quantity: measure.quantity, measure: measure)
+  }
+
+  /// Creates the column of `row`, of which `source` is any figure.
+  init(_ row: ScoreRow, title: String, source: ScoreFigure?) {
+    let quantity: Quantity =
+      switch row.unit {
+      case .nanoseconds: .duration
+      case .partsPerMillion: .ratio
+      case .bytesPerSecond: .byteRate
+      case .count, .microdollars: .count
       }
+    let name = row.measured?.quantity.noun ?? String(row.title.prefix { $0 != "," })
+    self.init(
+      id: row.rawValue, title: title.replacing(", total", with: ""),
+      noun: row == .lagMedian ? "sync" : name, phrase: row.subject, quantity: quantity, row: row)
+    guard let source, let metric = source.metric, Quantity(metric.entry.unit) == quantity,
+      source.statistic.applies(to: metric.entry.kind)
+    else { return }
+    measure = .number(metric, source.statistic, .none)
   }
+}
 
-  /// The rows with the lowest and the highest first number; nil if no row has one. Rows with a note
-  /// are left out, so that an overloaded point is never called the best one.
-  var extremes: (low: Row, high: Row)? {
-    let usable = rows.filter { $0.note.isEmpty && $0.firstNumber != nil }
-    func isLower(_ one: Row, _ other: Row) -> Bool { one.firstNumber ?? 0 < other.firstNumber ?? 0 }
-    return usable.min(by: isLower).flatMap { low in usable.max(by: isLower).map { (low, $0) } }
-  }
-
-  /// The sentence that gives the lowest and highest value of the first measure with their settings.
-  private var rangeSentence: String {
-    guard let first = measures.first else { return "Nothing was measured." }
-    guard rows.contains(where: \.note.isEmpty) else {
-      return "Every point is overloaded or has values that etcd refuses."
-    }
-    guard let (low, high) = extremes else { return "No point has data for \(first.title)." }
-    let scope = rows.allSatisfy(\.note.isEmpty) ? "" : ", apart from the marked points"
-    guard low.firstNumber != high.firstNumber else {
-      return "Every point has the same \(first.title), \(first.text(low.firstNumber))\(scope)."
-    }
-    let ends = [low, high].map { row in
-      first.text(row.firstNumber) + " with "
-        + settingAssignments(paths, row.values).joined(separator: ", ")
-    }
-    return "The results for \(first.title) range from \(ends[0]) to \(ends[1])\(scope)."
+extension SweepData.Cell {
+  init(_ value: Int64?, _ quantity: Quantity) {
+    self.init(value: value, text: value.map { quantity.text($0) } ?? "-")
   }
 }
 
 /// Returns "path=value" for each varied setting of a sweep.
 func settingAssignments(_ paths: [String], _ values: [String]) -> [String] {
   zip(paths, values).map { "\($0)=\($1)" }
-}
-
-extension Measure {
-  /// Returns a value of this measure with its unit, or "-" for nil.
-  func text(_ value: Int64?) -> String { value.map { quantity.text($0) } ?? "-" }
 }

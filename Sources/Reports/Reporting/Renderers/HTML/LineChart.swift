@@ -77,11 +77,12 @@ package struct LineChart {
   }
 
   var markup: Markup {
-    let hasEnds = curves.contains { !$0.endLabel.isEmpty }
+    let longestEnd = curves.map(\.endLabel.count).max() ?? 0
+    let margin = longestEnd == 0 ? "" : longestEnd <= 10 ? " ends" : " ends named"
     let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
     let plot = [drawing] + lanes.map(\.markup) + [SVGLayout.xAxis(xTicks), title]
     return Markup(
-      "figure", [caption, Markup("div", class: hasEnds ? "inset ends" : "inset", plot)])
+      "figure", [caption, Markup("div", class: "inset" + margin, plot)])
   }
 
   /// The title and the legend. A single curve is named by the title.

@@ -1,5 +1,5 @@
-/// The linear or logarithmic y axis of an HTML chart.
-struct HTMLYAxis {
+/// The linear or logarithmic y axis of a chart.
+struct ValueAxis {
   private let scale: LogAxis
   private let quantity: Quantity
   private let isLogarithmic: Bool

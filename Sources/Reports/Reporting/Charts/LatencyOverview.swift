@@ -1,0 +1,38 @@
+import FedsimResults
+import FedsimScorecards
+
+/// The chart `latency`: the distribution of each latency before and in the fault, and then the main
+/// one over time.
+struct LatencyOverview {
+  let summary: ReportSummary
+  let charts: TerminalCharts
+
+  func lines() -> [Line] {
+    let (table, frame) = (summary.table, charts.frame)
+    let screen = ScreenTable(summary, findings: [])
+    let named = frame.options.metrics
+    let rows = ScoreRow.allCases.filter { row in
+      guard let measured = row.measured, !measured.isTail, measured.period != .after,
+        row.unit == .nanoseconds, let metric = table.cards.compactMap({ $0[row]?.metric }).first
+      else { return false }
+      return named?.contains(metric) ?? true
+    }
+    // Without drawings, the table of percentiles stands for the distributions.
+    let distributions =
+      frame.draws && !rows.isEmpty
+      ? ScoreQuantity.allCases.flatMap { quantity in
+        rows.filter { $0.measured?.quantity == quantity }.map {
+          screen.latencyStrips(of: $0).lines(in: frame)
+        }
+      } : [charts.lines(.percentiles)]
+    let slowed = table.harms.filter { $0.measured?.quantity.isRequest == true }
+    let candidates = (slowed + table.latencies).filter(rows.contains).flatMap { row in
+      table.cards.compactMap { $0[row]?.metric }
+    }
+    // The requests of kubectl have no series, but those of its API servers to etcd do.
+    let timelines = (candidates.distinct + [.writeLatency]).lazy.compactMap {
+      charts.timelineChart(of: $0)?.lines()
+    }
+    return joined(distributions + [timelines.first { !$0.isEmpty } ?? []])
+  }
+}

@@ -1,0 +1,134 @@
+import FedsimText
+
+// The chart, the table and the sentences of a sweep.
+extension SweepData: Reportable {
+  /// The height that a terminal's report should not exceed, and the least and most rows of its
+  /// chart.
+  private static let usualLines: Int = 35
+  private static let chartRows: ClosedRange<Int> = 8...14
+
+  func report(in frame: ReportFrame) -> Report {
+    // The answer to a search, and the notice of an interruption, come before all else.
+    let isFirst = isSearch || summary.first?.hasPrefix("Interrupted") == true
+    let verdict = ReportBlock.paragraph(summary.joined(separator: " "), isLiteral: isFirst)
+    let remarks = ReportBlock.group(ReportBlock.paragraphs(notes))
+    func terminalBlocks() -> [ReportBlock] {
+      let table = ReportBlock.table(terminalTable(frame))
+      let text: [ReportBlock] = isFirst ? [table, remarks] : [table, .group([verdict, remarks])]
+      let opening = isFirst ? [verdict] : []
+      let room = Self.usualLines - frame.height(of: opening + text) - 1
+      return opening + [.lines(picture(in: frame, height: room))] + text
+    }
+    let sections = [
+      ReportSection(in: [.terminal], terminalBlocks()), ReportSection(in: [.markdown], [verdict]),
+      ReportSection("Trend", in: [.html], chart),
+      ReportSection(
+        "All simulated values", in: [.markdown, .html], [.table(table(figures, frame))]),
+      ReportSection(in: [.markdown], [remarks]),
+    ]
+    return Report(cover: { cover }, sections: sections)
+  }
+
+  /// Returns lines for several designs or figures, and else a bar for each point.
+  private func picture(in frame: ReportFrame, height: Int) -> [Line] {
+    guard frame.draws else { return [] }
+    guard charted.count > 1, let chart = SweepLineChart(self, frame) else { return bars(in: frame) }
+    let rows = height - chart.linesBesidePlot
+    return chart.lines(rows: min(max(rows, Self.chartRows.lowerBound), Self.chartRows.upperBound))
+  }
+
+  /// Returns a bar for each point, with the first charted figure of its design.
+  private func bars(in frame: ReportFrame) -> [Line] {
+    let bars = rows.compactMap { row -> (name: String, cell: Cell, row: Row)? in
+      guard let figure = charted.first(where: { $0.design == row.design }),
+        row.cells.indices ~= figure.column
+      else { return nil }
+      let parts = (designs.count > 1 ? [designs[row.design]] : []) + row.values
+      return (parts.joined(separator: ", "), row.cells[figure.column], row)
+    }
+    let values = bars.compactMap(\.cell.value)
+    guard let range = values.filter({ $0 > 0 }).range else { return [] }
+    let texts = bars.map { _, cell, row in
+      row.failure.isEmpty || row.failure == cell.text
+        ? cell.text : cell.text == "-" ? row.failure : "\(cell.text) (\(row.failure))"
+    }
+    let plot = TerminalPlot(frame, left: bars.map(\.name), right: texts, rightShare: 2)
+    // On a linear scale, a much larger value would make the other bars invisible.
+    let isWide = values.count { $0 < range.upperBound / 50 } * 2 > bars.count
+    let axis = isWide ? LogAxis(covering: [range.lowerBound, range.upperBound]) : nil
+    let title = "\(subjectOfChart), by \(paths.listed)\(isWide ? " (log scale)" : "")"
+    return frame.titleLines(title)
+      + zip(bars, texts).map { bar, text in
+        let value = max(0, bar.cell.value ?? 0)
+        let share = axis?.position(value) ?? Double(value) / Double(range.upperBound)
+        let cells = frame.charset.horizontalBar(share, of: plot.columns)
+        return plot.labeledRow(bar.name, "\(cells) \(text)", style: .series(bar.row.design))
+      }
+  }
+
+  /// The charted figures, and then the others. Of several designs, only those have a row of the
+  /// scorecard in which it changes.
+  private var figures: [Figure] {
+    let all = columns.indices.flatMap { column in
+      designs.indices.map { Figure(design: $0, column: column) }
+    }
+    let others = all.filter { figure in
+      let texts = rows.filter { $0.design == figure.design }.map { $0.cells[figure.column].text }
+      return designs.count == 1 || columns[figure.column].row == nil || Set(texts).count > 1
+    }
+    return (charted.filter(all.contains) + others).distinct
+  }
+
+  /// Returns the table with the charted figures, and with as many others as fit beside them.
+  private func terminalTable(_ frame: ReportFrame) -> ReportTable {
+    let all = figures
+    // The metrics that the user has named are never left out.
+    var count = max(charted.count, all.count { columns[$0.column].row == nil })
+    while count < all.count,
+      !table(Array(all.prefix(count + 1)), frame).lines(in: frame.width).contains(.blank)
+    {
+      count += 1
+    }
+    return table(Array(all.prefix(count)), frame)
+  }
+
+  /// Returns a table with a row for each combination of values, and a column for each of `figures`.
+  private func table(_ figures: [Figure], _ frame: ReportFrame) -> ReportTable {
+    var table = ReportTable()
+    table.columns = paths.map { path in
+      // A terminal shows only the last key of a long path.
+      let isShortened = frame.format == .terminal && path.columns > 16
+      let title = isShortened ? path.split(separator: ".").last.map(String.init) ?? path : path
+      return .init(
+        title: title, alignment: .left, gap: 2, pageName: BadgedName(SettingName(path).title))
+    }
+    // Below a chart of lines, whose title says the rest, a column has the name of its line.
+    var lineNames: [Figure: String] = [:]
+    if frame.draws, paths.count == 1, charted.count > 1 {
+      for curve in curves { lineNames[curve.figure] = curve.name }
+    }
+    let points = Dictionary(grouping: rows, by: \.values)
+    let combinations = rows.map(\.values).distinct
+    for values in combinations {
+      table.addRow(frame.format == .html ? values.map(withSpacedUnit) : values)
+    }
+    func withDesign(_ design: Int, _ text: String) -> String {
+      designs.count > 1 ? "\(designs[design]): \(text)" : text
+    }
+    for (index, figure) in figures.enumerated() {
+      let title = lineNames[figure] ?? withDesign(figure.design, columns[figure.column].title)
+      let texts = combinations.map { values in
+        points[values]?.first { $0.design == figure.design }?.cells[figure.column].text ?? "-"
+      }
+      table.add(.number(title, gap: 2, priority: index), texts)
+    }
+    let failures = combinations.map { values in
+      let failing = (points[values] ?? []).filter { !$0.failure.isEmpty }
+      return failing.map { withDesign($0.design, $0.failure) }.joined(separator: "; ")
+    }
+    if failures.contains(where: { !$0.isEmpty }) {
+      table.add(.text("note", gap: 2), cells: failures.map { Span($0, .bad) })
+    }
+    return table
+  }
+}

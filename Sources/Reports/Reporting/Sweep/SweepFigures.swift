@@ -1,0 +1,178 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+/// Chooses the figures of a sweep: those that the user asked for, or else the rows of the scorecard
+/// that move. The most important one is charted.
+struct SweepFigures {
+  /// The scorecard of each point.
+  let cards: [Scorecard]
+  /// The columns that are metrics. They come first, before those of the scorecard.
+  private(set) var measures: [Measure]
+  private var scoreRows: [ScoreRow] = []
+  private(set) var charted: [SweepData.Figure] = []
+  private let report: SweepReport
+  private let failures: [String]
+
+  init(_ report: SweepReport, requested: [Measure]) {
+    (self.report, measures) = (report, requested)
+    cards = report.points.map { Scorecard($0.outcome) }
+    failures = zip(report.points, cards).map { $0.failure($1) }
+    let moving = movingRows
+    if requested.isEmpty, moving.allSatisfy({ $0 == .traffic }) { measures = movingMeasures }
+    let isOverridden = requested.count > (report.rule == nil ? 0 : 1)
+    guard measures.isEmpty else {
+      charted = report.designs.indices.map { SweepData.Figure(design: $0, column: 0) }
+      scoreRows = isOverridden ? [] : moving
+      return
+    }
+    let lines = chartedRows(among: moving)
+    scoreRows = (lines.map(\.row) + moving).distinct
+    charted = lines.sorted { $0.design < $1.design }.compactMap { design, row in
+      scoreRows.firstIndex(of: row).map { SweepData.Figure(design: design, column: $0) }
+    }
+  }
+
+  private func indexes(of design: Int) -> [Int] {
+    report.points.indices.filter { report.points[$0].design == design }
+  }
+
+  private func table(_ indexes: [Int]) -> ScorecardTable {
+    ScorecardTable(cards: indexes.map { cards[$0] }, names: [], provider: "")
+  }
+
+  private var variesDistance: Bool {
+    report.designs.indices.contains { design in
+      indexes(of: design).map { report.points[$0].outcome.roundTrips }.distinct.count > 1
+    }
+  }
+
+  /// The rows that move in some design, the most important first. What happens where a design fails
+  /// comes after what moves while it works, because the chart marks a failure anyway.
+  private var movingRows: [ScoreRow] {
+    let all = report.designs.indices.map(indexes)
+    let working = all.map { $0.filter { failures[$0].isEmpty } }
+    var rows = [working, all].flatMap { designs -> [ScoreRow] in
+      let tables = designs.map(table)
+      let moving = Scorecard.rankedRows.filter { row in tables.contains { $0.moves(row) } }
+      return Scorecard.ordered(moving) { row in
+        tables.filter { $0.moves(row) }.map { $0.movement(of: row) }.max() ?? 0
+      }
+    }.distinct
+    // Distance is paid for in every request and every change.
+    if variesDistance { rows = (rows.filter(\.isUsualDelay) + rows).distinct }
+    // These only follow from other rows.
+    let effects = rows.filter { row in
+      [.regionsDown, .regionsNotRecovered, .headroom, .traffic].contains(row)
+        || row.measured?.quantity == .staleReads && rows.contains(where: \.isLag)
+        || row.measured?.isTail == true && rows.contains { $0 == row.declaration.main }
+    }
+    return rows.filter { !effects.contains($0) } + effects
+  }
+
+  /// The metrics of a comparison's table that move, for a sweep in which the scorecard does not.
+  private var movingMeasures: [Measure] {
+    let outcomes = report.points.map(\.outcome)
+    return Measure.standard.filter { measure in
+      // The scorecard has already judged the latencies and the traffic.
+      guard !measure.isPerSecond, measure.metric.entry.kind == .scalar,
+        outcomes.contains(where: { $0.hasData(measure.metric) })
+      else { return false }
+      return report.designs.indices.contains { design in
+        let values = indexes(of: design).compactMap { measure.values(of: outcomes[$0]).merged }
+        return values.range.map { $0.upperBound / 4 * 3 > $0.lowerBound } ?? false
+      }
+    }
+  }
+
+  /// Returns the lines of the chart: each design's figure in the most important row. Beside a usual
+  /// latency or lag stands the other of the two, because a federation trades one for the other.
+  private func chartedRows(among moving: [ScoreRow]) -> [(design: Int, row: ScoreRow)] {
+    let whole = table(Array(cards.indices))
+    let fallback = whole.harms.first ?? whole.latencies.first ?? .lagMedian
+    let main = moving.first { $0 != .traffic } ?? fallback
+    let showsTrade = main.isUsualDelay && (report.designs.count > 1 || variesDistance)
+    let lines = report.designs.indices.flatMap { design -> [(design: Int, row: ScoreRow)] in
+      let own = table(indexes(of: design))
+      var rows = [main].filter { row in own.cards.contains { $0[row] != nil } }
+      if rows.isEmpty && main.unit == .nanoseconds || showsTrade && main == .lagMedian {
+        rows += own.latencies.prefix(1)
+      }
+      if showsTrade, own.moves(.lagMedian) { rows.append(.lagMedian) }
+      return rows.distinct.map { (design, $0) }
+    }
+    return lines.filter { $0.row == main } + lines.filter { $0.row != main }
+  }
+
+  /// An outcome whose faults name the periods; nil if no point has any.
+  private var disturbed: Outcome? { report.points.first { $0.outcome.isDisturbed }?.outcome }
+
+  var columns: [SweepData.Column] {
+    measures.map(SweepData.Column.init)
+      + scoreRows.map { row in
+        let source = cards.lazy.compactMap { $0[row] }.first
+        return SweepData.Column(row, title: row.title(namingPeriodsOf: disturbed), source: source)
+      }
+  }
+
+  var rows: [SweepData.Row] {
+    report.points.indices.map { index in
+      let point = report.points[index]
+      let values = Measure.values(of: point.outcome, measures).map(\.merged)
+      let figures = scoreRows.map { row in cell(of: cards[index][row], in: row) }
+      return SweepData.Row(
+        design: point.design, values: point.values,
+        cells: zip(measures, values).map { SweepData.Cell($1, $0.quantity) } + figures,
+        failure: failures[index])
+    }
+  }
+
+  private func cell(of figure: ScoreFigure?, in row: ScoreRow) -> SweepData.Cell {
+    guard let figure else { return SweepData.Cell(value: nil, text: "-") }
+    return SweepData.Cell(
+      value: figure.value, text: row.texts(ofFigures: [figure], as: .compactCell)[0])
+  }
+
+  /// What the chart shows, for its title.
+  var chartSubject: String {
+    guard measures.isEmpty else { return measures[0].title }
+    let rows = charted.map { scoreRows[$0.column] }.distinct
+    guard let first = rows.first else { return "" }
+    let isRegional = cards.contains { card in rows.contains { card[$0]?.region != nil } }
+    let place = isRegional ? " in the worst region" : ""
+    let areUsual = rows.allSatisfy {
+      $0.measured?.period == .normal && $0.measured?.isTail == false
+    }
+    let subject = rows.count == 1 ? first.subject : areUsual ? "median latency" : "time"
+    let period = rows.allSatisfy { $0.measured?.period == .normal } ? disturbed : nil
+    return subject + place + (period.map { " " + PeriodWords($0).label(of: .normal) } ?? "")
+  }
+}
+
+extension ScoreRow {
+  /// Whether this is the median of a latency or of the lag in normal operation.
+  fileprivate var isUsualDelay: Bool { Self.latencies.contains(self) || self == .lagMedian }
+}
+
+extension ScorecardTable {
+  /// Returns how much the change of `row` matters: its gap in severity, times the share by which it
+  /// changes. A long outage that wavers is thereby less important than a short one that doubles.
+  fileprivate func movement(of row: ScoreRow) -> Double {
+    guard let range = cards.compactMap({ $0[row] }).map({ $0.bound ?? .max }).range,
+      range.upperBound > 0
+    else { return 0 }
+    return gap(in: row) * (1 - Double(range.lowerBound) / Double(range.upperBound))
+  }
+
+  /// Returns whether some scorecard is clearly worse in `row` than another, and no other row says
+  /// the same. The scorecards are of one design with the same seeds.
+  fileprivate func moves(_ row: ScoreRow) -> Bool {
+    let figures = cards.compactMap { $0[row] }
+    guard let low = figures.min(by: { $0.bound ?? .max < $1.bound ?? .max }),
+      let high = figures.reduce(nil, ScoreFigure.worse), !row.has(.unranked), !isReplaced(row),
+      row.isClearlyWorse(figure: high, than: low, isConfirmed: true)
+    else { return false }
+    guard row.baseline != nil || row.has(.shownIfHarmed) else { return true }
+    return cards.contains { $0.showsHarm(row) && !$0.isCoveredByLongestDelay(row) }
+  }
+}

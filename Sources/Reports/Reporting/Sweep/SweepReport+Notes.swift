@@ -1,0 +1,63 @@
+import FedsimResults
+import FedsimText
+
+// The sentences after a sweep's verdict, on what a reader needs in order to trust its figures.
+extension SweepReport {
+  /// `measures` are those of the columns that are not rows of the scorecard.
+  func notes(on measures: [Measure]) -> [String] {
+    var notes = flatLines + overloads
+    if measures.contains(where: { $0.statistic != .value }),
+      points.contains(where: { ClientExperience(outcome: $0.outcome).users.count > 1 })
+    {
+      notes.append("The figures of a metric cover all client regions and the whole run.")
+    }
+    let stuck = points.filter { $0.outcome.total(.rolloutsUnfinished) > 0 }
+    if let point = stuck.first, measures.contains(where: { $0.metric == .rolloutTime }) {
+      let others = stuck.count > 1 ? " and in \(counted(stuck.count - 1, "other row"))" : ""
+      notes.append(
+        "With \(place(of: point))\(others), a rollout does not finish, which counts as at "
+          + "least 10 min."
+      )
+    }
+    if points.contains(where: \.isRefusedByEtcd) {
+      notes.append(
+        "etcd would not start with the values marked \"etcd refuses\": it needs an election "
+          + "timeout of 5 heartbeats to 50 s.")
+    }
+    return notes + warnings
+  }
+
+  private func place(of point: SweepPoint) -> String {
+    settingAssignments(paths, point.values).joined(separator: ", ")
+      + (designs.count > 1 ? " in \(shortNames[point.design])" : "")
+  }
+
+  private var flatLines: [String] {
+    zip(designs, shortNames).flatMap { design, name in
+      design.lackedPaths.map { "The design \(name) has no `\($0)`, so its line is flat." }
+    }
+  }
+
+  /// The bottleneck of each design's first overloaded point.
+  private var overloads: [String] {
+    designs.indices.compactMap { design in
+      let point = points.first { $0.design == design && $0.overload != nil }
+      guard let point, let overload = point.overload else { return nil }
+      return "With \(place(of: point)), \(overload.sentence.uncapitalizedFirst)"
+    }
+  }
+
+  private var warnings: [String] {
+    let variesLoad = paths.contains { path in
+      ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
+    }
+    let capacity = points.lazy.compactMap {
+      ReportCaveats.capacityWarning(of: $0.outcome, variesLoad: variesLoad)
+    }
+    let caveats = points.map { ReportCaveats(facts: [ClientExperience(outcome: $0.outcome)]) }
+    let election = caveats.lazy.compactMap(\.firstElectionWarning).first
+    let working = zip(points, caveats).filter(\.0.note.isEmpty).map(\.1)
+    let samples = working.lazy.compactMap(\.sampleWarning).first
+    return [capacity.first, election, samples].compactMap(\.self)
+  }
+}

@@ -1,0 +1,214 @@
+import FedsimJSON
+import FedsimResults
+import FedsimRunner
+import FedsimSimKernel
+import FedsimStatistics
+import FedsimTestSupport
+import XCTest
+
+@testable import FedsimReporting
+
+/// A sweep of several designs, and the charts of latency.
+final class DesignSweepTests: XCTestCase {
+  private static let world: String = """
+    duration: 10s
+    regions: [{ name: a, rtt: { b: 40ms, c: 60ms } }, { name: b, rtt: { c: 80ms } }, c]
+    load: [{ from: everywhere, arrivals: { poisson: 20/s } }]
+
+    """
+  private static let designs: KeyValuePairs<String, String> = [
+    "wide": "groups: [{ name: etcd, members: { a: 1, b: 1, c: 1 }, leader: a }]",
+    "local": "groups: [{ name: own, perRegion: 1 }]\nfederation: { strategy: peerWatch }",
+    "slow": "groups: [{ name: own, perRegion: 1, disk: 30ms }]",
+  ]
+
+  /// Calls `body` with a folder and the paths of the designs in it.
+  private func withDesigns(_ body: (_ folder: String, _ files: [String]) throws -> Void) throws {
+    try withFolder { folder in
+      for (name, text) in Self.designs {
+        try write(Self.world + text, to: "\(folder)/\(name).yaml")
+      }
+      try body(folder, Self.designs.map { "\(folder)/\($0.key).yaml" })
+    }
+  }
+
+  private func output(_ words: [String], line: UInt = #line) -> String {
+    let stage = Stage(simulator: .experiments)
+    XCTAssertEqual(stage.runFastest(words), .done, stage.complained, line: line)
+    return stage.printed
+  }
+
+  private func document(_ words: [String]) throws -> JSONNode {
+    try JSONParser.parseStrictly(Array(output(words + ["--format", "json"]).utf8))
+  }
+
+  /// Returns the value of each entry of `list` by its id.
+  private func values(_ list: JSONNode?) -> [String: Int64] {
+    (list?.elements ?? []).reduce(into: [:]) { $0[$1["id"]?.string ?? ""] = $1["value"]?.integer }
+  }
+
+  func testEachPointIsTheFigureOfRunWhateverTheOrderOfTheFiles() throws {
+    try LongRun.require()
+    try withDesigns { folder, files in
+      try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 40)) { draws in
+        let (low, high) = (draws.int(in: 2...30), draws.int(in: 40...200))
+        let settings = [
+          "rtt=\(low)ms,\(high)ms", "valueSize=\(low)kB,\(high)kB", "rate=\(low)/s,\(high)/s",
+        ]
+        let vary = settings[draws.int(in: 0...2)]
+        let seeds = ["--seeds", "\(draws.int(in: 1...1_000))"]
+        let sweeps = try [files, Array(files.reversed())].map { order -> [JSONNode] in
+          let words: [String] = ["sweep", "--vary", vary] + seeds + order
+          return try document(words)["points"]?.elements ?? []
+        }
+        XCTAssertEqual(sweeps.map(\.count), [6, 6])
+        for point in sweeps[0] {
+          let design = try XCTUnwrap(point["design"]?.string)
+          let twin = sweeps[1].first {
+            $0["design"]?.string == design && $0["values"]?.strings == point["values"]?.strings
+          }
+          let figures = values(point["figures"])
+          XCTAssertEqual(figures, values(twin?["figures"]), vary)
+          let setting = "\(vary.prefix { $0 != "=" })=\(point["values"]?.strings?.first ?? "")"
+          let run = try document(["run", "\(folder)/\(design).yaml", "--set", setting] + seeds)
+          let scorecard = values(run["scorecard"])
+          XCTAssertFalse(figures.isEmpty, vary)
+          for (id, value) in figures {
+            XCTAssertEqual(value, scorecard[id], "\(id) \(design) \(setting)")
+          }
+        }
+      }
+    }
+  }
+
+  func testTheChartOfDistanceFitsAScreenAndSaysHowEachDesignGrows() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = Array(files.prefix(2)) + ["--vary", "rtt=2ms..200ms", "--seeds", "1"]
+      let screen = output(["sweep"] + options)
+      XCTAssertEqual(output(["compare"] + options), screen)
+      let lines = screen.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+      XCTAssertTrue(lines.count <= 35 && lines.allSatisfy { $0.count <= 80 }, screen)
+      let parts = [
+        "* wide: write 40", "o local: write", "# local: sync 10",
+        "each write costs two round trips",
+        "each write costs no round trip", "half a round trip later",
+      ]
+      let text = screen.replacing(/\s+/, with: " ")
+      for part in parts { XCTAssertTrue(text.contains(part), "\(part)\n\(screen)") }
+    }
+  }
+
+  func testTheVerdictSaysWhereLinesCrossAndWhereADesignBreaks() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = ["--vary", "rtt=2ms,100ms,3s", "--seeds", "1", "--set", "duration=40s"]
+      let screen = output(["sweep", files[0], files[2]] + options)
+      let parts = [
+        "cross between rtt=2ms and rtt=100ms: wide is lower before that", "X marks a point",
+        "In wide, etcd's timers hold up to rtt=100ms, and break at rtt=3s",
+      ]
+      let text = screen.replacing(/\s+/, with: " ")
+      for part in parts { XCTAssertTrue(text.contains(part), "\(part)\n\(screen)") }
+    }
+  }
+
+  func testADesignWithoutTheKeyIsSimulatedOnceAndDrawnFlat() throws {
+    try withDesigns { _, files in
+      let table: [(vary: String, lacking: String)] = [
+        ("strategy=peerWatch,broker", "wide"), ("federation.strategy=peerWatch,broker", "wide"),
+        ("leader=a,b", "local"),
+      ]
+      for (vary, lacking) in table {
+        let runs = RunLog()
+        let stage = Stage(simulator: runs.simulator)
+        let code = stage.run(["sweep", files[0], files[1], "--vary", vary, "--seeds", "1"])
+        XCTAssertEqual(code, .done, stage.complained)
+        XCTAssertEqual(runs.runs.count, 3, vary)
+        XCTAssertTrue(stage.printed.contains("The design \(lacking) has no"), stage.printed)
+      }
+      XCTAssertEqual(Stage().run("sweep", files[0], files[1], "--vary", "nowhere=1,2"), .badInput)
+      let stage = Stage()
+      stage.run("compare", files[0], files[1], "--vary", "rtt=1ms,2ms", "--baseline", "wide")
+      XCTAssertTrue(stage.complained.contains("no option '--baseline'"), stage.complained)
+    }
+  }
+
+  func testAFederationsSweepChartsWhatMoves() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = [
+        "sweep", files[1], "--vary", "strategy=peerWatch,snapshotDiff", "--seeds", "1",
+      ]
+      let table = [([], "lagMedian"), (["--metric", "write"], "client.write.latency.p50")]
+      for (more, figure) in table {
+        let charted = try document(options + more)["charted"]?.elements
+        XCTAssertEqual(charted?.map { $0["figure"]?.string }, [figure])
+      }
+    }
+  }
+
+  func testEveryFormatShardsAndASearchHaveAllDesigns() throws {
+    try LongRun.require()
+    try withDesigns { folder, files in
+      let sweep = ["sweep", files[0], files[1], "--vary", "rtt=10ms..90ms", "--seeds", "1"]
+      let search = sweep + ["--find", "client.write.latency p50 < 50ms"]
+      let screen = output(search + ["--html", "\(folder)/page.html"])
+      let text = screen.replacing(/\s+/, with: " ")
+      XCTAssertTrue(text.contains(/In wide, .* holds up to rtt=2.* In local, .* everywhere/), text)
+      XCTAssertEqual(try read("\(folder)/page.html").ranges(of: "class=\"boundary\"").count, 1)
+      let kept = search + ["--keep", "\(folder)/runs"]
+      for shard in ["1/2", "2/2"] { _ = output(kept + ["--shard", shard]) }
+      let runs = RunLog()
+      let merge = Stage(simulator: runs.simulator)
+      merge.run(kept + ["--format", "json", "--output", "\(folder)/sweep.json"])
+      XCTAssertEqual(
+        [merge.printed, output(["report", "\(folder)/sweep.json"])], [screen, screen])
+      XCTAssertEqual(runs.runs.count, 0)
+      let csv = output(kept + ["--format", "csv"])
+      XCTAssertTrue(csv.hasPrefix("design,rtt,metric,") && csv.contains("\nlocal,10ms,"), csv)
+      XCTAssertTrue(output(kept + ["--format", "markdown"]).contains("local: write"))
+    }
+  }
+
+  func testNoLabelLosesItsUnitAtAnyWidth() {
+    let times: [Int64] = [2_500_000, 449_000_000, 10_300_000_000]
+    let column = SweepData.Column(.number(.writeLatency, .p50, .none))
+    let names = ["a-design-with-a-very-long-name-indeed", "another-design-with-a-long-name"]
+    for designs in [[""], names] {
+      let rows = designs.indices.flatMap { design in
+        times.enumerated().map {
+          SweepData.Row(design: design, values: ["\($0 + 1)s"], cells: [.init($1, .duration)])
+        }
+      }
+      var data = SweepData(
+        title: "", paths: ["x"], designs: designs, columns: [column], rows: rows, summary: [])
+      data.charted = designs.indices.map { .init(design: $0, column: 0) }
+      for width in 60...100 {
+        let chart = data.rendered(as: .terminal, ReportOptions(width: width)).split(
+          separator: "\n\n")[0]
+        XCTAssertEqual(chart.ranges(of: "10.3 s").count, designs.count, String(chart))
+      }
+    }
+  }
+
+  func testASCIIDrawsADistributionAsABoxWithWhiskers() {
+    var histogram = Histogram()
+    for value in Int64(100)...1_000 { histogram.record(value * value) }
+    let box = String(
+      LatencyStrips.box(of: histogram, LogAxis(covering: [1_000, 2_000_000]), width: 50))
+    XCTAssertNotNil(box.wholeMatch(of: #/ +\|-+\[=+#=+\]-+\| +/#), box)
+  }
+
+  func testTheLatencyChartHasEveryDesignTwiceAndTheFirstScreenOffersIt() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let compare = ["compare", files[0], files[1], "--seeds", "1"]
+      XCTAssertTrue(output(compare).contains("--chart latency"))
+      let screen = output(compare + ["--chart", "latency"])
+      for part in [" wide |", "local |", "write latency", "over time", "wide (*)", "local (+)"] {
+        XCTAssertTrue(screen.contains(part), "\(part)\n\(screen)")
+      }
+    }
+  }
+}
