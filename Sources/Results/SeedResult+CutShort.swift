@@ -30,6 +30,10 @@ extension SeedResult {
   func worstCase(
     of metric: Metric, _ statistic: Statistic, filter: Labels, window: ExpectRule.Window?
   ) -> Int64? {
+    // The next read of a stalled copy is staler than all before it.
+    if metric == .staleness, statistic == .max, !unfinished(.syncLag, filter).isEmpty {
+      return .max
+    }
     let open = unfinished(metric, filter, window: window)
     guard !open.isEmpty else { return nil }
     guard metric.entry.kind == .distribution else { return .max }

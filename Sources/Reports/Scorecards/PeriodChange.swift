@@ -58,7 +58,8 @@ extension Scorecard {
   /// delay in a fault, or the same maximum among fewer clusters.
   package func isCoveredByLongestDelay(_ row: ScoreRow) -> Bool {
     if row == .lagAmongOthers {
-      return showsHarm(.lagLongest) && self[row]?.value == self[.lagLongest]?.value
+      let longest = showsHarm(.lagLongest) ? self[.lagLongest] : nil
+      return longest?.excused == 0 && longest?.value == self[row]?.value
     }
     guard let measured = row.measured, measured.isTail, !row.isNormal else { return false }
     let longest: [ScoreRow] = row.isLag ? [.lagLongest, .lagAmongOthers] : [.watchLongest]

@@ -68,11 +68,11 @@ struct PeriodReader {
   }
 
   /// Returns the changes that are worth reporting.
-  private func changes(in row: ScoreRow, from earlier: [ScoreFigure], to later: [ScoreFigure])
+  private func changes(in row: ScoreRow, from usual: [ScoreFigure], to later: [ScoreFigure])
     -> [PeriodChange]
   {
     // Never iterated.
-    let before = Dictionary(earlier.map { ($0.filter, $0) }) { first, _ in first }
+    let before = Dictionary(usual.map { ($0.filter, $0) }) { first, _ in first }
     let all = later.filter { !$0.isUnanswered }.map {
       PeriodChange(row, from: before[$0.filter], to: $0)
     }

@@ -52,7 +52,17 @@ extension ScoreRow {
     let seeds = Int64(min(low.bySeed.count, high.bySeed.count))
     guard seeds > 0, unit != .count, !isNormal || low.hasRandomLeader || high.hasRandomLeader
     else { return 0 }
-    return min(low.value ?? 0, Self.longestChance) / seeds
+    return min(max(low.value ?? 0, leastChance), Self.longestChance) / seeds
+  }
+
+  /// What luck can add to a figure of zero. A gap just under a second is no downtime, and a few
+  /// requests that were only just in time could as well have failed.
+  private var leastChance: Int64 {
+    switch self {
+    case .apiDowntime, .callDowntime: 2_000_000_000
+    case .requestsFailed, .requestsFailedInFault, .callsFailed: 10_000
+    default: 0
+    }
   }
 }
 

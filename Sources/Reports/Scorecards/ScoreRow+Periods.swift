@@ -62,11 +62,12 @@ extension ScoreRow {
     }
     let isShare = subject.quantity == .staleReads
     let isNormal = subject.period == .normal
-    // Changes are harmful without any fault if they usually take a second.
-    let isDelay = isNormal && !subject.isTail && [.watch, .lag].contains(subject.quantity)
+    // Changes are harmful without any fault if they usually take a second, or a few of them ten.
+    let isDelay = isNormal && [.watch, .lag].contains(subject.quantity)
+    let least: Int64 = subject.isTail ? 10_000 : 1_000
     self.init(
       subject.id, isShare ? .partsPerMillion : .nanoseconds, subject.title, subject.phrase,
-      measured: subject, harm: isDelay ? .atLeast(milliseconds: 1_000) : nil,
+      measured: subject, harm: isDelay ? .atLeast(milliseconds: least) : nil,
       baseline: isNormal ? nil : row(in: .normal, isTail: subject.isTail),
       main: subject.isTail ? row(in: subject.period, isTail: false) : nil, traits: subject.traits,
       clause: subject.clause)

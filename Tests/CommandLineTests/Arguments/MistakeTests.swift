@@ -17,7 +17,7 @@ final class MistakeTests: XCTestCase {
       ("--sede 3 run", "Unknown option '--sede'.", "", #line),
       (
         "--seed 3 run x.json",
-        "Unknown option '--seed'. It is an option of 'run', 'explain', 'trace', 'check', "
+        "Unknown option '--seed'. It is an option of 'run', 'trace', 'explain', 'check', "
           + "'calibrate', 'validate-elections' and 'validate-federation'. Put it after the "
           + "subcommand: 'fedsim run --seed ...'.",
         "", #line
@@ -49,7 +49,7 @@ final class MistakeTests: XCTestCase {
       (
         "run --chart sumary x",
         "The value 'sumary' is invalid for '--chart <list>'. Did you mean 'summary'? Valid values: "
-          + "answer, summary, percentiles, cdf, histogram, timeline, heatmap, leaders, "
+          + "answer, summary, latency, percentiles, cdf, histogram, timeline, heatmap, leaders, "
           + "staleness, traffic, failover, objects, why, setup, all, none.",
         "run", #line
       ),

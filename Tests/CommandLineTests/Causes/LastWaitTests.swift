@@ -77,7 +77,9 @@ final class LastWaitTests: XCTestCase {
   }
 
   func testEverySettingIsAKeyAndEveryTuningFitsItsKey() {
-    let facts: [Setting] = [.isManaged, .hostedNear, .connectionsEndAt, .tooFewConnections]
+    let facts: [Setting] = [
+      .isManaged, .hostedNear, .connectionsEndAt, .tooFewConnections, .hasRandomLeader, .loadPeriod,
+    ]
     let shortNames: [Setting] = [.rtt, .bandwidth, .window, .loss]
     for setting in Setting.allCases where !(facts + shortNames).contains(setting) {
       var objects = [ScenarioSchema.root]

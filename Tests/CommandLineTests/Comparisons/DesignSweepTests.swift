@@ -90,7 +90,7 @@ final class DesignSweepTests: XCTestCase {
       let lines = screen.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
       XCTAssertTrue(lines.count <= 35 && lines.allSatisfy { $0.count <= 80 }, screen)
       let parts = [
-        "* wide: write 40", "o local: write", "# local: sync 10",
+        "wide: write 40", " ms (o)", "local: sync 10",
         "each write costs two round trips",
         "each write costs no round trip", "half a round trip later",
       ]
@@ -105,7 +105,8 @@ final class DesignSweepTests: XCTestCase {
       let options = ["--vary", "rtt=2ms,100ms,3s", "--seeds", "1", "--set", "duration=40s"]
       let screen = output(["sweep", files[0], files[2]] + options)
       let parts = [
-        "cross between rtt=2ms and rtt=100ms: wide is lower before that", "X marks a point",
+        "write latency cross between rtt=2ms and rtt=100ms: wide is lower before that",
+        "X beside a marker",
         "In wide, etcd's timers hold up to rtt=100ms, and break at rtt=3s",
       ]
       let text = screen.replacing(/\s+/, with: " ")
@@ -131,6 +132,17 @@ final class DesignSweepTests: XCTestCase {
       let stage = Stage()
       stage.run("compare", files[0], files[1], "--vary", "rtt=1ms,2ms", "--baseline", "wide")
       XCTAssertTrue(stage.complained.contains("no option '--baseline'"), stage.complained)
+    }
+  }
+
+  func testASearchLeavesOutADesignThatLacksItsMetric() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = [
+        "--vary", "rtt=10ms..90ms", "--seeds", "1", "--find", "federation.syncLag p50 < 1s",
+      ]
+      let text = output(["sweep", files[0], files[1]] + options).replacing(/\s+/, with: " ")
+      XCTAssertTrue(text.contains(/^In local, .* everywhere.*In wide, there is no value/), text)
     }
   }
 

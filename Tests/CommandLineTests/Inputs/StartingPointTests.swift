@@ -149,7 +149,7 @@ final class StartingPointTests: XCTestCase {
       "run x.json --members us-east-1": "not both", "run --members us-eest-1": "mean 'us-east-1'",
       "run --members us-east-1 --lose eu-west-1": "Valid values: aws:us-east-1",
       "compare --members us-east-1": "with '--vary' what",
-      "compare a b --vary seed=1,2": "only one",
+      "compare a b --vary seed=1,2 --baseline a": "no option",
       "compare a --vary seed=1,2,3 --vary rtt=1ms,2ms": "fedsim sweep",
     ]
     for (command, phrase) in rows {

@@ -173,7 +173,8 @@ final class PeriodTests: XCTestCase {
   func testNoiseNamesNoWinner() throws {
     try LongRun.require()
     let load = "load: [{ from: everywhere, timeout: 1s, arrivals: { poisson: 10/s } }]\n"
-    let faults = ["", Self.slowLink, "faults: [{ at: 6s, for: 8s, kind: partition, isolate: c }]"]
+    let dead = ["partition, isolate: c", "crash, target: leader"]
+    let faults = ["", Self.slowLink] + dead.map { "faults: [{ at: 6s, for: 8s, kind: \($0) }]" }
     for text in faults.map({ Self.stretched + load + $0 }) {
       let runs = try (1...LongRun.choose(quick: 2, sample: 3, long: 20)).map {
         try outcome(text, name: "run\($0)", seed: UInt64($0))

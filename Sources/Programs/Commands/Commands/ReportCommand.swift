@@ -66,8 +66,8 @@ struct ReportCommand: Subcommand {
     guard context.options.format == .text, shared.exports.isEmpty, shared.charts == nil else {
       throw CommandFailure(
         .usage,
-        "'\(source)' contains only summary figures, so it can be rendered only as text or with "
-          + "--html."
+        "'\(source)' contains only summary figures, so it can be shown only as its command "
+          + "printed it, or with --html."
       )
     }
     try saved.writePage(to: shared.pagePath, context.reportOptions(isFile: true))

@@ -157,6 +157,8 @@ struct SweepCommand: Subcommand {
     for (index, plan) in plans.withDistinctNames(\.name).enumerated() {
       designs[index].name = plan.name
     }
+    let unmeasured = designs.indices.filter { !designs[$0].measuresRule(in: plans[$0]) }
+    for index in unmeasured where unmeasured.count < designs.count { designs[index].rule = nil }
     for variation in variations {
       let lacking = designs.indices.filter { !designs[$0].has(variation, in: plans[$0]) }
       for index in lacking where lacking.count < designs.count {

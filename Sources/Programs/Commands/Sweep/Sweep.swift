@@ -17,7 +17,7 @@ struct Sweep {
 
   /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
   private var searched: (index: Int, setting: SearchedSetting)? {
-    guard designs[0].rule != nil else { return nil }
+    guard designs.contains(where: { $0.rule != nil }) else { return nil }
     for (index, variation) in variations.enumerated() {
       guard case .range(let range) = variation.values else { continue }
       return (index, SearchedSetting(path: variation.path, requestedRange: range))
@@ -84,13 +84,13 @@ struct Sweep {
     return (try reader.variants(at: points), searches)
   }
 
-  /// Returns the report before any point has been simulated. `first` is any variant of the sweep.
-  func emptyReport(first: SweepPlanBuilder.Variant?) -> SweepReport {
+  /// Returns the report before any point has been simulated. `rule` is that of a search.
+  func emptyReport(rule: ExpectRule?) -> SweepReport {
     let described = designs.map {
       SweepReport.Design(name: $0.name ?? "", lackedPaths: $0.lackedPaths)
     }
     return SweepReport(
-      paths: variations.map(\.path), designs: described, points: [], rule: first?.rule)
+      paths: variations.map(\.path), designs: described, points: [], rule: rule)
   }
 
   /// Simulates the `grid` and narrows the `searches`. After an interruption, points that lack a
@@ -98,7 +98,7 @@ struct Sweep {
   func simulate(
     _ grid: [SweepPlanBuilder.Variant], _ searches: [BisectionSearch], seeds: [UInt64]
   ) throws(CommandFailure) -> SweepReport {
-    var report = emptyReport(first: grid.first)
+    var report = emptyReport(rule: grid.lazy.compactMap(\.rule).first)
     var searches = searches
     var wanted = grid.map { (variant: $0, seeds: seeds) }
     var isGrid = true
@@ -123,7 +123,9 @@ struct Sweep {
       wanted = try nextBisectionRuns(searches)
     }
     for search in searches {
-      guard let rule = designs[0].rule, let path = searched?.setting.path else { continue }
+      guard let rule = designs[search.design].rule, let path = searched?.setting.path else {
+        continue
+      }
       let text = search.limit.limitDescription(ofSetting: path)
       if !text.isEmpty {
         report.answer.append("\(prefix(search.design, search.other))\(rule) \(text).")
@@ -219,7 +221,7 @@ struct Sweep {
   /// Returns the start of a sentence about a search, such as "In local with heartbeat=50ms, ";
   /// empty if there is only one search.
   private func prefix(_ design: Int, _ other: String) -> String {
-    let name = designs.count > 1 ? emptyReport(first: nil).shortNames[design] : nil
+    let name = designs.count > 1 ? emptyReport(rule: nil).shortNames[design] : nil
     let condition = searched.flatMap {
       variations.count > 1 ? variations[1 - $0.index].overrideText(for: other) : nil
     }

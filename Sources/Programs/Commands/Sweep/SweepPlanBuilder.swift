@@ -21,7 +21,8 @@ struct SweepPlanBuilder {
   let bytes: [UInt8]
   let overrides: [String]
   let variations: [SweepDimension]
-  let rule: String?
+  /// The expectation of `--find`; nil without one, or if the design lacks its metric.
+  var rule: String?
   /// The metrics that `--metric` names.
   let metrics: [Metric]
   let context: CommandContext
@@ -57,6 +58,12 @@ struct SweepPlanBuilder {
     return variation.points.contains { value in
       source.read(bytes, overrides: overrides + [variation.overrideText(for: value)]).plan != nil
     }
+  }
+
+  /// Returns whether the design, whose `unvariedPlan` is given, measures what `rule` limits.
+  func measuresRule(in plan: Plan) -> Bool {
+    let problems = rule.map { ExpectationText.read($0, for: plan).diagnostics } ?? []
+    return !problems.contains { $0.code == .metricNotProduced }
   }
 
   /// Returns a variant for each of `values`. Prints the diagnostics of the first invalid one and

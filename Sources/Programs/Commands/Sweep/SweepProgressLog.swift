@@ -30,7 +30,7 @@ final class SweepProgressLog: Sendable {
     }
     guard all.count == seeds.count else { return }
     let outcome = sweep.context.simulator.outcome(plan, all.sorted { $0.seed < $1.seed })
-    var report = sweep.emptyReport(first: variant)
+    var report = sweep.emptyReport(rule: variant.rule)
     report.points = [SweepPoint(design: variant.design, values: variant.values, outcome: outcome)]
     var options = ReportOptions.plain
     options.metrics = sweep.metrics

@@ -83,8 +83,9 @@ package struct MeasuredCauses {
     let hasOutage = allBreakdowns.contains { !$0.row.isNormal && $0.row.baseline == nil }
     let hasSlowdown = card.harms.contains(where: \.isOfDisturbedPeriod)
     let (events, overloads) = (events, overloads)
+    let known = allBreakdowns.filter { explained.contains($0.row) }.map(\.cause)
     let others = breakdowns.filter {
-      $0.cause != LatencyCauses.unexplained && !explained.contains($0.row)
+      $0.cause != LatencyCauses.unexplained && !known.contains($0.cause)
         && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))
         && !(isBrief && hasSlowdown && !card.showsHarm($0.row))
     }

@@ -71,7 +71,9 @@ struct ExpectationTable {
       if wholeRunMetric != nil, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
-        texts.actual += ", ongoing"
+        // The metric counts an unfinished rollout as at least its deadline, which is no
+        // measurement.
+        texts.actual = metric == .rolloutTime ? "unfinished" : texts.actual + ", ongoing"
       }
     }
     return Row(

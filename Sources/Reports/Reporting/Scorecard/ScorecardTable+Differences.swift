@@ -85,13 +85,16 @@ extension ScorecardTable {
     let rows = Scorecard.rankedRows.filter { row in
       let low = lowest(in: row)
       guard !low.isEmpty, !isReplaced(row) || row == .callsFailed else { return false }
+      // A figure that is shown only as a harm decides nothing while it is none.
+      let isHarmed = cards.contains { $0.showsHarm(row) }
+      if row.has(.shownIfHarmed), row != .regionsNotRecovered, !isHarmed { return false }
       // The downtime already tells a design that recovers from one that does not.
       if row == .regionsNotRecovered, cards.contains(where: { $0[row]?.value == 0 }) {
         return false
       }
       // A design that cannot deploy at all has clusters that cannot.
       if row == .deployPartlyBlocked, lowest(in: .deployBlocked) == low { return false }
-      let isUnchanged = row.isOfDisturbedPeriod && !cards.contains { $0.showsHarm(row) }
+      let isUnchanged = row.isOfDisturbedPeriod && !isHarmed
       let repeated = [row.declaration.main, isUnchanged ? row.baseline : nil].compactMap(\.self)
       return repeated.allSatisfy { Set(lowest(in: $0)).isDisjoint(with: low) }
     }

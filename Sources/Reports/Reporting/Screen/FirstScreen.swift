@@ -72,7 +72,9 @@ package struct FirstScreen {
       let tables = table.blocks(
         count: table.essentialCount + count(.row), without: isRepeated ? latency?.row : nil,
         expectations: Array(expectations.prefix(count(.expectation))))
-      let drawsFaults = !chart.isEmpty || !summary.objects.isEmpty && frame.draws
+      // The lane of a slow fault is often too short to say how slow it is.
+      let drawsFaults =
+        !chart.isEmpty && !isAboutSlowdown || !summary.objects.isEmpty && frame.draws
       let events = (!drawsFaults ? faults : []) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
       var all: [ReportBlock] = [

@@ -31,7 +31,8 @@ extension ScreenTable {
       let metric = requests.first { values(.load, of: $0).contains(load) } ?? .writeLatency
       let periods = designs.map { $0.outcome.period(ofLoad: load) }
       let period = (periods.common(\.self) ?? nil).map { ", \(PlainNumber.range($0.from, $0.to))" }
-      let label = "successes per second\(loops.count > 1 ? " of \(load)" : "")\(period ?? "")"
+      let name = "successes per second\(loops.count > 1 ? " of \(load)" : "")"
+      let label = name + (period ?? (table.isDisturbed ? ", whole run" : ""))
       return row(label, of: metric) { $0.successRate(ofLoad: load).map(Overload.rateText) }
     }
   }

@@ -70,10 +70,12 @@ extension Outcome {
 
   /// Returns whether the time that `metric` measures had not ended with some run.
   func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
-    // Results before 0.7 have only the second kind of mark.
+    guard runs.allSatisfy(\.cutShort.isEmpty) else {
+      return runs.contains { !$0.unfinished(metric, filter).isEmpty }
+    }
+    // Results before 0.7 mark only outages.
     let outage = metric == .convergence ? .syncLag : metric
-    return runs.contains { !$0.unfinished(metric, filter).isEmpty }
-      || hasData(.unrecovered, filter: filter.with(kind: outage.rawValue))
+    return hasData(.unrecovered, filter: filter.with(kind: outage.rawValue))
   }
 
   /// Returns the service whose calls `figure` measures; nil if it does not tell services apart.

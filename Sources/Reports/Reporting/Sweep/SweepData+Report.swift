@@ -95,12 +95,10 @@ extension SweepData: Reportable {
   /// Returns a table with a row for each combination of values, and a column for each of `figures`.
   private func table(_ figures: [Figure], _ frame: ReportFrame) -> ReportTable {
     var table = ReportTable()
-    table.columns = paths.map { path in
-      // A terminal shows only the last key of a long path.
-      let isShortened = frame.format == .terminal && path.columns > 16
-      let title = isShortened ? path.split(separator: ".").last.map(String.init) ?? path : path
-      return .init(
-        title: title, alignment: .left, gap: 2, pageName: BadgedName(SettingName(path).title))
+    table.columns = zip(paths, shortPaths).map { path, short in
+      .init(
+        title: frame.format == .terminal ? short : path, alignment: .left, gap: 2,
+        pageName: BadgedName(SettingName(path).title))
     }
     // Below a chart of lines, whose title says the rest, a column has the name of its line.
     var lineNames: [Figure: String] = [:]
@@ -117,8 +115,11 @@ extension SweepData: Reportable {
     }
     for (index, figure) in figures.enumerated() {
       let title = lineNames[figure] ?? withDesign(figure.design, columns[figure.column].title)
-      let texts = combinations.map { values in
-        points[values]?.first { $0.design == figure.design }?.cells[figure.column].text ?? "-"
+      let texts = combinations.map { values -> String in
+        let row = points[values]?.first { $0.design == figure.design }
+        let text = row?.cells[figure.column].text ?? "-"
+        // Without the column of notes, a failure takes the place of a missing figure.
+        return text == "-" && !lineNames.isEmpty && row?.failure.isEmpty == false ? "fails" : text
       }
       table.add(.number(title, gap: 2, priority: index), texts)
     }
@@ -126,7 +127,8 @@ extension SweepData: Reportable {
       let failing = (points[values] ?? []).filter { !$0.failure.isEmpty }
       return failing.map { withDesign($0.design, $0.failure) }.joined(separator: "; ")
     }
-    if failures.contains(where: { !$0.isEmpty }) {
+    // A chart of lines marks the failures itself.
+    if lineNames.isEmpty, failures.contains(where: { !$0.isEmpty }) {
       table.add(.text("note", gap: 2), cells: failures.map { Span($0, .bad) })
     }
     return table

@@ -87,6 +87,16 @@ struct SweepData {
       ?? (counts[1] > max(4, counts[0]) ? 1 : 0)
   }
 
+  /// The varied settings as a terminal names them. A long path has only its last key, or its last
+  /// two if that is as short as "max".
+  var shortPaths: [String] {
+    paths.map { path in
+      let keys = path.split(separator: ".")
+      guard path.columns > 16, let last = keys.last else { return path }
+      return keys.suffix(last.count > 4 ? 1 : 2).joined(separator: ".")
+    }
+  }
+
   /// Returns whether `word` sets a varied setting, as "rtt=20ms" does.
   func isAssignment(_ word: Substring) -> Bool { paths.contains { word.hasPrefix($0 + "=") } }
 
@@ -111,7 +121,8 @@ struct SweepData {
       let own = rows.filter { $0.design == figure.design }
       return own.map(condition).distinct.map { setting in
         let parts = [
-          designs.count > 1 ? designs[figure.design] : nil, setting,
+          designs.count > 1 ? designs[figure.design] : nil,
+          setting.map { shortPaths[1 - x] + $0.dropFirst(paths[1 - x].count) },
           namesColumn ? columns[figure.column].noun : nil,
         ]
         let points = order.flatMap { value in

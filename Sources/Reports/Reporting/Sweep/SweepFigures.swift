@@ -19,7 +19,7 @@ struct SweepFigures {
     cards = report.points.map { Scorecard($0.outcome) }
     failures = zip(report.points, cards).map { $0.failure($1) }
     let moving = movingRows
-    if requested.isEmpty, moving.allSatisfy({ $0 == .traffic }) { measures = movingMeasures }
+    if requested.isEmpty, moving.isEmpty { measures = movingMeasures }
     let isOverridden = requested.count > (report.rule == nil ? 0 : 1)
     guard measures.isEmpty else {
       charted = report.designs.indices.map { SweepData.Figure(design: $0, column: 0) }
@@ -60,7 +60,8 @@ struct SweepFigures {
       }
     }.distinct
     // Distance is paid for in every request and every change.
-    if variesDistance { rows = (rows.filter(\.isUsualDelay) + rows).distinct }
+    let delays = table(Array(cards.indices)).latencies + [.lagMedian]
+    if variesDistance { rows = (delays.filter(rows.contains) + rows).distinct }
     // These only follow from other rows.
     let effects = rows.filter { row in
       [.regionsDown, .regionsNotRecovered, .headroom, .traffic].contains(row)
@@ -70,19 +71,25 @@ struct SweepFigures {
     return rows.filter { !effects.contains($0) } + effects
   }
 
-  /// The metrics of a comparison's table that move, for a sweep in which the scorecard does not.
+  /// The metrics of a comparison's table that change by a quarter, the largest change first. They
+  /// serve a sweep in which the scorecard does not move.
   private var movingMeasures: [Measure] {
     let outcomes = report.points.map(\.outcome)
-    return Measure.standard.filter { measure in
-      // The scorecard has already judged the latencies and the traffic.
-      guard !measure.isPerSecond, measure.metric.entry.kind == .scalar,
-        outcomes.contains(where: { $0.hasData(measure.metric) })
-      else { return false }
-      return report.designs.indices.contains { design in
-        let values = indexes(of: design).compactMap { measure.values(of: outcomes[$0]).merged }
-        return values.range.map { $0.upperBound / 4 * 3 > $0.lowerBound } ?? false
-      }
+    // The scorecard has already judged the latencies, the failures, stale reads and traffic.
+    let judged: [Metric] = [
+      .okRatio, .operationsFailed, .outage, .unavailable, .staleReadRatio, .wanBytes,
+    ]
+    let candidates = Measure.standard.filter { measure in
+      measure.metric.entry.kind == .scalar && !judged.contains(measure.metric)
+        && outcomes.contains { $0.hasData(measure.metric) }
     }
+    let changes = candidates.map { measure -> Double in
+      let ranges = report.designs.indices.compactMap { design in
+        indexes(of: design).compactMap { measure.values(of: outcomes[$0]).merged }.range
+      }
+      return ranges.map(\.relativeWidth).max() ?? 0
+    }
+    return zip(candidates, changes).filter { $1 > 0.25 }.sorted { $0.1 > $1.1 }.map(\.0)
   }
 
   /// Returns the lines of the chart: each design's figure in the most important row. Beside a usual
@@ -90,14 +97,14 @@ struct SweepFigures {
   private func chartedRows(among moving: [ScoreRow]) -> [(design: Int, row: ScoreRow)] {
     let whole = table(Array(cards.indices))
     let fallback = whole.harms.first ?? whole.latencies.first ?? .lagMedian
-    let main = moving.first { $0 != .traffic } ?? fallback
+    let main = moving.first ?? fallback
     let showsTrade = main.isUsualDelay && (report.designs.count > 1 || variesDistance)
     let lines = report.designs.indices.flatMap { design -> [(design: Int, row: ScoreRow)] in
       let own = table(indexes(of: design))
-      var rows = [main].filter { row in own.cards.contains { $0[row] != nil } }
-      if rows.isEmpty && main.unit == .nanoseconds || showsTrade && main == .lagMedian {
-        rows += own.latencies.prefix(1)
-      }
+      // One cluster has no lag, so its latency stands in that place.
+      let isReplaced = main.isLag && own.cards.allSatisfy { $0[main] == nil }
+      var rows = isReplaced ? [] : [main]
+      if isReplaced || showsTrade && main == .lagMedian { rows += own.latencies.prefix(1) }
       if showsTrade, own.moves(.lagMedian) { rows.append(.lagMedian) }
       return rows.distinct.map { (design, $0) }
     }
@@ -149,6 +156,13 @@ struct SweepFigures {
   }
 }
 
+extension ClosedRange<Int64> {
+  /// The share of the upper bound by which the lower one is below it.
+  fileprivate var relativeWidth: Double {
+    upperBound > 0 ? 1 - Double(lowerBound) / Double(upperBound) : 0
+  }
+}
+
 extension ScoreRow {
   /// Whether this is the median of a latency or of the lag in normal operation.
   fileprivate var isUsualDelay: Bool { Self.latencies.contains(self) || self == .lagMedian }
@@ -158,10 +172,8 @@ extension ScorecardTable {
   /// Returns how much the change of `row` matters: its gap in severity, times the share by which it
   /// changes. A long outage that wavers is thereby less important than a short one that doubles.
   fileprivate func movement(of row: ScoreRow) -> Double {
-    guard let range = cards.compactMap({ $0[row] }).map({ $0.bound ?? .max }).range,
-      range.upperBound > 0
-    else { return 0 }
-    return gap(in: row) * (1 - Double(range.lowerBound) / Double(range.upperBound))
+    let bounds: [Int64] = cards.compactMap { $0[row] }.map { $0.bound ?? .max }
+    return gap(in: row) * (bounds.range?.relativeWidth ?? 0)
   }
 
   /// Returns whether some scorecard is clearly worse in `row` than another, and no other row says

@@ -1,7 +1,7 @@
 import FedsimText
 
 /// The lines of a sweep on a terminal. Each has a marker of its own, at every measured point and
-/// before its name, so that it can be followed without colors.
+/// after its name, so that it can be followed without colors.
 struct SweepLineChart {
   private let data: SweepData
   private let frame: ReportFrame
@@ -15,7 +15,10 @@ struct SweepLineChart {
   /// Fails if there is nothing to draw, or if there are more curves than markers.
   init?(_ data: SweepData, _ frame: ReportFrame) {
     let (texts, sizes) = data.xValues
-    (self.data, self.frame, curves, values) = (data, frame, data.curves, texts)
+    (self.data, self.frame, values) = (data, frame, texts)
+    curves = data.curves.filter { curve in
+      curve.rows.contains { $0.cells[curve.figure.column].value != nil || !$0.failure.isEmpty }
+    }
     guard let axis = data.valueAxis, texts.count > 1, curves.count <= Self.markers(frame).count
     else {
       return nil
@@ -50,15 +53,15 @@ struct SweepLineChart {
 
   private var legend: [Line] {
     let hasFailure = curves.contains { $0.rows.contains { !$0.failure.isEmpty } }
-    return hasFailure ? [Line("X marks a point at which a design fails.")] : []
+    return hasFailure ? [Line("An X beside a marker means that its design fails there.")] : []
   }
 
   /// The number of lines for the title, the x axis and the legend.
   var linesBesidePlot: Int { titleLines.count + 2 + legend.count }
 
-  /// Returns the chart with a plot of `rows` lines, or of one for each curve if that is more.
+  /// Returns the chart with a plot of `rows` lines, or of two for each curve if that is more.
   func lines(rows: Int) -> [Line] {
-    let rows = max(rows, curves.count)
+    let rows = max(rows, 2 * curves.count)
     let names = curves.indices.map(endLabel)
     let yTicks = axis.ticks(height: 20 * (rows - 1))
     let plot = TerminalPlot(frame, left: yTicks.map(\.label), right: names, rightShare: 2)
@@ -81,13 +84,13 @@ struct SweepLineChart {
     .series(data.designs.count > 1 ? curves[curve].figure.design : curve)
   }
 
-  /// Returns the marker, the name and the last value of a curve. Only the name can be cut.
+  /// Returns the name, the last value and the marker of a curve. Only the name can be cut.
   private func endLabel(of index: Int) -> String {
     let curve = curves[index]
     var value = curve.rows.last?.cells[curve.figure.column].text ?? "-"
     if value == "-", curve.rows.last?.failure.isEmpty == false { value = "fails" }
-    let room = frame.options.width / 2 - value.columns - 4
-    return "\(Self.markers(frame)[index]) \(curve.name.cut(to: room)) \(value)"
+    let room = frame.options.width / 2 - value.columns - 6
+    return "\(curve.name.cut(to: room)) \(value) (\(Self.markers(frame)[index]))"
   }
 
   /// Returns the positions of a curve's points. The height is nil where there is no value.
@@ -116,11 +119,18 @@ struct SweepLineChart {
     }
   }
 
-  /// Draws a curve's markers. A failure without a value is marked at the top.
+  /// Draws a curve's markers. A design's first curve has its failures, which are at the top where
+  /// they have no value.
   private func drawMarkers(of index: Int, on grid: inout Grid) {
-    for point in points(of: index) where point.y != nil || point.fails {
-      let marker = point.fails ? "X" : String(Self.markers(frame)[index])
-      grid.mark(Span(marker, style(of: index)), x: point.x, height: point.y ?? 1)
+    let curve = curves[index]
+    let isFirst = !curves[..<index].contains {
+      $0.figure.design == curve.figure.design && $0.condition == curve.condition
+    }
+    for point in points(of: index) where point.y != nil || point.fails && isFirst {
+      let glyphs = [Self.markers(frame)[index]] + (point.fails && isFirst ? ["X"] : [])
+      for glyph in glyphs {
+        grid.mark(Span(String(glyph), style(of: index)), x: point.x, height: point.y ?? 1)
+      }
     }
   }
 }

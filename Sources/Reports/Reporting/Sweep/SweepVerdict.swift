@@ -50,14 +50,7 @@ struct SweepVerdict {
   }
 
   private func place(_ row: Row) -> String {
-    "\(data.paths[data.xSetting])=\(row.values[data.xSetting])"
-  }
-
-  /// Returns the rows that have a value, without those that fail if at least two others remain.
-  private func usable(_ rows: [Row], column: Int) -> [Row] {
-    let measured = rows.filter { $0.cells[column].value != nil }
-    let working = measured.filter(\.failure.isEmpty)
-    return working.count > 1 ? working : measured
+    "\(data.shortPaths[data.xSetting])=\(row.values[data.xSetting])"
   }
 
   /// Returns whether `high` is clearly above `low`, by the margin of a comparison, or for
@@ -78,17 +71,18 @@ struct SweepVerdict {
 
   private func growth(of curve: Curve) -> String {
     let (number, column) = (curve.figure.column, data.columns[curve.figure.column])
-    let rows = usable(curve.rows, column: number)
+    if let cost = costInRoundTrips(curve.rows.filter(\.failure.isEmpty), number) { return cost }
+    let rows = curve.rows.filter { $0.cells[number].value != nil }
     let values = rows.compactMap { $0.cells[number].value }
     guard let span = values.range, let first = rows.first, let last = rows.last else {
-      return "no point has a value for \(subject(of: column))"
+      return "there is no value for \(column.row == nil ? "" : "the ")\(column.phrase)"
     }
     guard rows.count > 1 else {
       return "\(subject(of: column)) is \(text(first, number)) with \(place(first))"
     }
-    if let cost = costInRoundTrips(rows, values, column) { return cost }
     guard exceeds(span.upperBound, span.lowerBound, in: column) else {
-      return "\(subject(of: column)) stays at about \(text(last, number))"
+      let scope = rows.count < curve.rows.count ? " where it has a value" : ""
+      return "\(subject(of: column)) stays at about \(text(last, number))\(scope)"
     }
     let steps = Array(zip(values, values.dropFirst()))
     let (start, end) = (values[0], values[values.count - 1])
@@ -106,7 +100,7 @@ struct SweepVerdict {
   private func range(of rows: [Row], _ column: Int, _ place: (Row) -> String) -> String {
     let ascending = rows.sorted { $0.cells[column].value ?? 0 < $1.cells[column].value ?? 0 }
     guard let low = ascending.first, let high = ascending.last else {
-      return "no point has a value for \(subject(of: data.columns[column]))"
+      return "there is no value for \(data.columns[column].phrase)"
     }
     return
       "\(subject(of: data.columns[column])) ranges from \(text(low, column)) with \(place(low)) to "
@@ -115,7 +109,9 @@ struct SweepVerdict {
 
   /// Returns the sentence on a figure that has too many curves to describe each.
   private func extremes(of figure: SweepData.Figure) -> String {
-    let rows = usable(data.rows.filter { $0.design == figure.design }, column: figure.column)
+    let rows = data.rows.filter {
+      $0.design == figure.design && $0.cells[figure.column].value != nil
+    }
     let clause = range(of: rows, figure.column) { settingAssignments(data.paths, $0.values).listed }
     return sentence(about: Curve(figure: figure, condition: nil, name: "", rows: rows), clause)
   }
@@ -131,12 +127,11 @@ struct SweepVerdict {
   }
 
   /// Returns the clause that gives a usual latency or lag in round trips; nil unless those vary and
-  /// the `values` of the `rows` lie on a straight line.
-  private func costInRoundTrips(_ rows: [Row], _ values: [Int64], _ column: SweepData.Column)
-    -> String?
-  {
+  /// the figures of `rows` in the column `number` lie on a straight line.
+  private func costInRoundTrips(_ rows: [Row], _ number: Int) -> String? {
+    let (column, values) = (data.columns[number], rows.compactMap { $0.cells[number].value })
     guard let measured = column.row?.measured, measured.period == .normal, !measured.isTail,
-      column.quantity == .duration, let trips = roundTrips(at: rows)
+      column.quantity == .duration, values.count == rows.count, let trips = roundTrips(at: rows)
     else { return nil }
     let (times, last) = (values.map(Double.init), values.count - 1)
     let distance = trips[last] - trips[0]
@@ -199,7 +194,8 @@ struct SweepVerdict {
       })
     else { return nil }
     let condition = one.condition.map { " with \($0)" } ?? ""
-    return "The lines cross between \(place(before.row)) and \(place(after.row))\(condition): "
+    return "The lines of \(subject(of: column)) cross "
+      + "between \(place(before.row)) and \(place(after.row))\(condition): "
       + "\(data.designs[before.design]) is lower before that, and "
       + "\(data.designs[after.design]) after it."
   }
@@ -239,6 +235,6 @@ struct SweepVerdict {
     guard roundTrips(at: curve.rows) != nil, let last = curve.rows.last else { return nil }
     let point = index(of: last)
     guard AverageWrite(points[point].outcome, cards[point])?.isStretched == true else { return nil }
-    return "etcd's timers still hold at \(place(last))"
+    return "etcd's elections still settle at \(place(last))"
   }
 }

@@ -126,9 +126,7 @@ public struct RunRecords: Sendable {
   public func sortedMetrics(ofPhases: Bool = false) -> [MetricRecord] {
     // Each series occurs once, so the sort makes the order of the dictionaries irrelevant.
     var all = self
-    for (key, value) in counters {
-      all.add(key.labels, [key.metric: value], window: key.window, phase: key.phase)
-    }
+    for (key, value) in counters { all.add(value, to: key) }
     for (key, histogram) in distributions {
       all.add(key.metric, key.labels, histogram, window: key.window, phase: key.phase)
     }
@@ -154,12 +152,17 @@ public struct RunRecords: Sendable {
     var all = RunRecords()
     for (key, ages) in marked.cutShort {
       if key.metric.entry.kind == .scalar {
-        all.add(key.labels, [key.metric: ages.max], window: key.window)
+        all.add(ages.max, to: key)
       } else {
         all.add(key.metric, key.labels, ages, window: key.window)
       }
     }
     return all.sortedMetrics()
+  }
+
+  /// Adds the finished record of a scalar series.
+  private mutating func add(_ value: Int64, to series: MetricSeriesKey) {
+    add(series.labels, [series.metric: value], window: series.window, phase: series.phase)
   }
 
   /// Returns the scalars that grow while the outage lasts which `record` marks as not recovered.
