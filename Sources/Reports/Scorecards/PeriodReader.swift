@@ -134,7 +134,9 @@ extension ScoreFigure {
     guard pooled.count > 0 else { return }
     let ranks = Self.plausibleShares(around: rank, of: pooled.count)
     let found = pooled.quantiles(partsPerMillion: [ranks.lowerBound, rank, ranks.upperBound])
-    (value, plausible) = (found[1], found[0]...found[2])
+    // With so few samples that the range reaches the largest, other samples could be well above it.
+    let highest = ranks.upperBound < 1_000_000 ? found[2] : Int64(clamping: Int128(found[2]) * 2)
+    (value, plausible) = (found[1], found[0]...highest)
   }
 
   /// Returns the shares within two standard errors of `share` of `count` samples, in millionths.

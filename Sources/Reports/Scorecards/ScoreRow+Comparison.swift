@@ -47,11 +47,11 @@ extension ScoreRow {
   }
 
   /// Returns the difference that few seeds cannot tell from luck, although they agree. The figures
-  /// of a failure depend on single elections and timers, which can double them.
+  /// of a failure depend on single elections and timers, which can double them. So does the usual
+  /// latency of a design whose leader may just have been elected in a good place.
   private func chance(in low: ScoreFigure, beside high: ScoreFigure) -> Int64 {
     let seeds = Int64(min(low.bySeed.count, high.bySeed.count))
-    guard seeds > 0, unit != .count, !isNormal || low.hasRandomLeader || high.hasRandomLeader
-    else { return 0 }
+    guard seeds > 0, unit != .count, !isNormal || low.hasRandomLeader else { return 0 }
     return min(max(low.value ?? 0, leastChance), Self.longestChance) / seeds
   }
 

@@ -64,13 +64,15 @@ final class ReportPropertyTests: XCTestCase {
       let figures = summary.table.cards.compactMap { $0[row] }
       return figures.count == 2 && !row.has(.unranked)
         && [(0, 1), (1, 0)].contains {
-          row.isClearlyWorse(figures[$0].bound, than: figures[$1].bound)
+          row.isClearlyWorse(figure: figures[$0], than: figures[$1])
         }
     }
     for designs in [outcomes, [outcomes[0]]] { try ScreenRules.check(designs, context) }
     let verdict = summary.verdict()
     guard !differing.isEmpty else { return }
-    XCTAssertTrue(differing.contains { $0 == verdict.findings[0].row }, verdict.lead + context)
+    XCTAssertTrue(
+      differing.contains { $0 == verdict.findings[0].row },
+      "\(differing): \(verdict.lead)\(context)")
   }
 
   /// A longer run changes no duration that was reported as ended.

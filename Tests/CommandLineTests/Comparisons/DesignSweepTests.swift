@@ -114,6 +114,15 @@ final class DesignSweepTests: XCTestCase {
     }
   }
 
+  func testADesignWhoseLineIsFlatHasItsOwnMovingFigureInTheVerdict() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = ["--vary", "rtt=10ms,100ms", "--seeds", "1", "--metric", "write,syncLag"]
+      let text = output(["sweep", files[0], files[1]] + options).replacing(/\s+/, with: " ")
+      XCTAssertTrue(text.contains(/In local, [^,]* stays [^,]*, and [^,]* rises from/), text)
+    }
+  }
+
   func testADesignWithoutTheKeyIsSimulatedOnceAndDrawnFlat() throws {
     try withDesigns { _, files in
       let table: [(vary: String, lacking: String)] = [
@@ -170,7 +179,7 @@ final class DesignSweepTests: XCTestCase {
       XCTAssertTrue(text.contains(/In wide, .* holds up to rtt=2.* In local, .* everywhere/), text)
       XCTAssertEqual(try read("\(folder)/page.html").ranges(of: "class=\"boundary\"").count, 1)
       let kept = search + ["--keep", "\(folder)/runs"]
-      for shard in ["1/2", "2/2"] { _ = output(kept + ["--shard", shard]) }
+      for shard in ["0/2", "1/2"] { _ = output(kept + ["--shard", shard]) }
       let runs = RunLog()
       let merge = Stage(simulator: runs.simulator)
       merge.run(kept + ["--format", "json", "--output", "\(folder)/sweep.json"])

@@ -33,7 +33,7 @@ final class KubernetesReportTests: XCTestCase {
       ),
       (
         fault(#""kind": "slowDisk", "target": "us-east-1", "extra": "100ms""#),
-        ["the median successful API write takes", "the slowed-down disk"]
+        ["the median API write takes", "the slowed-down disk"]
       ),
       (
         #""steps": [{ "at": "1s", "do": "createDeployment", "name": "a", "replicas": 400 }]"#,

@@ -67,7 +67,7 @@ final class UnfinishedWorkTests: XCTestCase {
       [
         "client.unserved, below: 1m": .undecided, "client.outage, below: 1m": .undecided,
         "client.unserved, below: 2s": .failed, "client.unserved, above: 2s": .met,
-        "client.unserved, region: a, below: 1m": .met,
+        "client.unserved, where: { region: a }, below: 1m": .met,
       ])
     try check(design.replacing("8s,", with: "8s, for: 2s,"), ["client.unserved, below: 1m": .met])
   }

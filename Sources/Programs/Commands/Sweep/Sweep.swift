@@ -69,7 +69,11 @@ struct Sweep {
       let cut =
         "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
         + "\(setting.restriction)."
-      let notes = (isCut ? [cut] : []) + [setting.tuningAdvice(for: plan)].compactMap(\.self)
+      // The advice depends on the design's distances and timers.
+      let design =
+        designs.count > 1 ? "For \(emptyReport(rule: nil).shortNames[reader.design]), " : ""
+      let advice = setting.tuningAdvice(for: plan).map { design + $0 }
+      let notes = (isCut ? [cut] : []) + [advice].compactMap(\.self)
       searches.append(
         BisectionSearch(
           design: reader.design, other: other, limit: LimitSearch(range), notes: notes))

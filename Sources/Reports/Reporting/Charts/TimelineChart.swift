@@ -208,7 +208,11 @@ struct TimelineChart {
     let rate = Quantity.rate.shortText(fullScaleRate)
     let isForUsers = metric == .callLatency && outcomes.allSatisfy { $0.hasData(.readyCapacity) }
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
-    let items = ["A full bar is \(full) or 100% failed or down.", "? marks no leader."]
+    var items = ["A full bar is \(full) or 100% failed or down."]
+    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
+    if scenarios.contains(where: { !leaderLanes(of: $0).isEmpty }) {
+      items.append("? marks no leader.")
+    }
     return folded(items, to: frame.options.width, gap: 1)
   }
 

@@ -40,9 +40,10 @@ struct AverageWrite {
       ?? leader
     let voter = outcome.regionIndex(ofMember: split.deciders.first?.member ?? "") ?? leader
     let stops = [client, sender, member, leader, voter]
-    let purposes = [
-      "to an API server", "to an etcd member", "to the etcd leader", "for a Raft quorum",
-    ]
+    let isInOwnCluster =
+      outcome.clusters.count == 1 || homes.map(outcome.regionIndex).contains(member)
+    let toMember = isInOwnCluster ? "to an etcd member" : "to another cluster"
+    let purposes = ["to an API server", toMember, "to the etcd leader", "for a Raft quorum"]
     let crossed = purposes.indices.filter { stops[$0] != stops[$0 + 1] }
     let distance = crossed.reduce(0) { $0 &+ latency.trip(stops[$1], stops[$1 + 1]) }
     let mean = split.meanTotal &+ apiTrip

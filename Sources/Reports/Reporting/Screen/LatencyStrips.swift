@@ -10,11 +10,14 @@ struct LatencyStrips {
   let columns: [ScreenColumn]
 
   func lines(in frame: ReportFrame) -> [Line] {
-    let columns = columns.filter { $0.card[row] != nil }
+    // A design keeps its color where an earlier one has no such latency.
+    let shown = self.columns.indices.filter { self.columns[$0].card[row] != nil }
+    let columns = shown.map { self.columns[$0] }
     let figures = columns.compactMap { $0.card[row] }
     guard frame.draws, let metric = figures.first?.metric else { return [] }
-    // A kubectl user with several clusters has a figure only for the slowest of them.
-    let isPooled = figures.allSatisfy { $0.filter[.cluster] == nil }
+    // A kubectl user with several clusters has a figure only for the slowest of them, and a region
+    // without answers would vanish among the others.
+    let isPooled = figures.allSatisfy { $0.filter[.cluster] == nil && !$0.isUnanswered }
     let histograms = zip(columns, figures).map { column, figure in
       let filter = Labels(figure.filter.pairs.filter { !isPooled || $0.name == .operation })
       return figure.isUnanswered
@@ -43,7 +46,7 @@ struct LatencyStrips {
       let texts = [.p50, .p99].compactMap(histogram.value).map(Quantity.duration.plainText)
       return plot.labeledRow(
         columns[index].name, String(cells), texts.isEmpty ? "no answer" : aligned(texts),
-        style: .series(index))
+        style: .series(shown[index]))
     }
     var lines = title.wrapped(to: room).map { Line($0.paddedRight(to: room), .title) }
     lines[lines.count - 1].append(head)

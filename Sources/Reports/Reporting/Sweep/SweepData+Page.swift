@@ -110,9 +110,10 @@ extension SweepData {
     let failing = rows.filter { !$0.failure.isEmpty }
     if let first = failing.first {
       let settings = withSettingsInWords("with " + settingAssignments(paths, first.values).listed)
+      let design = designs.count > 1 ? " in \(designs[first.design])" : ""
       let share = "\(failing.count) of \(counted(rows.count, "point"))"
-      tiles.append(
-        KeyFigureTile("A design fails", share, note: "First \(settings) (\(first.failure))"))
+      let note = "For example\(design) \(settings) (\(first.failure))"
+      tiles.append(KeyFigureTile("A design fails", share, note: note))
     }
     return tiles
   }
@@ -129,8 +130,10 @@ extension SweepData {
       return line(
         of: named.0, named.1, axis, isDashed: isSecond && designs.count > 1 && paths.count == 1)
     }
-    // As many labels as fit on a phone.
-    let every = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 199) / 200
+    // As many labels as fit on a phone, at equal distances from the first to the last value.
+    let least = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 199) / 200
+    let gaps = values.count - 1
+    let every = (min(least, gaps)...gaps).first(where: gaps.isMultiple) ?? gaps
     let ticks = stride(from: 0, to: values.count, by: every).map {
       AxisTick(Double($0) / Double(values.count - 1), withSpacedUnit(values[$0]))
     }
@@ -163,7 +166,7 @@ extension SweepData {
     }
     return LineChart.Curve(
       name: name, points: points, endLabel: curve.name.cut(to: 22), isDashed: isDashed,
-      crosses: placed.filter { !$0.row.failure.isEmpty }.map(\.x), boundary: boundary)
+      crosses: placed.filter { !$0.row.failure.isEmpty && !isDashed }.map(\.x), boundary: boundary)
   }
 
   /// Returns the position of `value` on an axis of evenly spaced `values`; nil if it is outside.

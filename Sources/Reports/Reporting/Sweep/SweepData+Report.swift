@@ -100,11 +100,8 @@ extension SweepData: Reportable {
         title: frame.format == .terminal ? short : path, alignment: .left, gap: 2,
         pageName: BadgedName(SettingName(path).title))
     }
-    // Below a chart of lines, whose title says the rest, a column has the name of its line.
-    var lineNames: [Figure: String] = [:]
-    if frame.draws, paths.count == 1, charted.count > 1 {
-      for curve in curves { lineNames[curve.figure] = curve.name }
-    }
+    // The title of a chart of lines says the rest about its figures, and its X marks failures.
+    let isBelowLines = frame.draws && paths.count == 1 && charted.count > 1
     let points = Dictionary(grouping: rows, by: \.values)
     let combinations = rows.map(\.values).distinct
     for values in combinations {
@@ -114,12 +111,13 @@ extension SweepData: Reportable {
       designs.count > 1 ? "\(designs[design]): \(text)" : text
     }
     for (index, figure) in figures.enumerated() {
-      let title = lineNames[figure] ?? withDesign(figure.design, columns[figure.column].title)
+      let (column, isLine) = (columns[figure.column], isBelowLines && charted.contains(figure))
+      let title = withDesign(figure.design, isLine ? column.noun : column.title)
       let texts = combinations.map { values -> String in
         let row = points[values]?.first { $0.design == figure.design }
         let text = row?.cells[figure.column].text ?? "-"
-        // Without the column of notes, a failure takes the place of a missing figure.
-        return text == "-" && !lineNames.isEmpty && row?.failure.isEmpty == false ? "fails" : text
+        guard isLine, row?.failure.isEmpty == false else { return text }
+        return text == "-" ? "X" : "X \(text)"
       }
       table.add(.number(title, gap: 2, priority: index), texts)
     }
@@ -127,8 +125,7 @@ extension SweepData: Reportable {
       let failing = (points[values] ?? []).filter { !$0.failure.isEmpty }
       return failing.map { withDesign($0.design, $0.failure) }.joined(separator: "; ")
     }
-    // A chart of lines marks the failures itself.
-    if lineNames.isEmpty, failures.contains(where: { !$0.isEmpty }) {
+    if !isBelowLines, failures.contains(where: { !$0.isEmpty }) {
       table.add(.text("note", gap: 2), cells: failures.map { Span($0, .bad) })
     }
     return table

@@ -88,12 +88,13 @@ struct SweepData {
   }
 
   /// The varied settings as a terminal names them. A long path has only its last key, or its last
-  /// two if that is as short as "max".
+  /// two if that is as short as "max" or a name such as "eu-west-1".
   var shortPaths: [String] {
     paths.map { path in
       let keys = path.split(separator: ".")
       guard path.columns > 16, let last = keys.last else { return path }
-      return keys.suffix(last.count > 4 ? 1 : 2).joined(separator: ".")
+      let isTelling = last.count > 4 && last.allSatisfy(\.isLetter)
+      return keys.suffix(isTelling ? 1 : 2).joined(separator: ".")
     }
   }
 

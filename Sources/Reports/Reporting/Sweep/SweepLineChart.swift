@@ -53,7 +53,8 @@ struct SweepLineChart {
 
   private var legend: [Line] {
     let hasFailure = curves.contains { $0.rows.contains { !$0.failure.isEmpty } }
-    return hasFailure ? [Line("An X beside a marker means that its design fails there.")] : []
+    return hasFailure
+      ? [Line("An X beside a marker or a figure means that its design fails there.")] : []
   }
 
   /// The number of lines for the title, the x axis and the legend.

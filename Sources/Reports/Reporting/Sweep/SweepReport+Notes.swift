@@ -38,11 +38,14 @@ extension SweepReport {
     }
   }
 
-  /// The bottleneck of each design's first overloaded point.
+  /// Each bottleneck, at the first point that it overloads. One limit can hide the next.
   private var overloads: [String] {
-    designs.indices.compactMap { design in
-      let point = points.first { $0.design == design && $0.overload != nil }
-      guard let point, let overload = point.overload else { return nil }
+    var named: [Setting?] = []
+    return points.compactMap { point in
+      guard let overload = point.overload, !named.contains(overload.cause.setting) else {
+        return nil
+      }
+      named.append(overload.cause.setting)
       return "With \(place(of: point)), \(overload.sentence.uncapitalizedFirst)"
     }
   }

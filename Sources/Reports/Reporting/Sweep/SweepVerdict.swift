@@ -25,7 +25,8 @@ struct SweepVerdict {
     }
     guard groups.count <= 4 else { return data.charted.map(extremes) }
     let trends = groups.map { group in
-      sentence(about: group[0], group.map(growth).joined(separator: ", and "))
+      let described = group + [otherMovingCurve(beside: group)].compactMap(\.self)
+      return sentence(about: group[0], described.map(growth).joined(separator: ", and "))
     }
     let limits = groups.compactMap { group in
       limit(of: group[0]).map { sentence(about: group[0], $0) }
@@ -69,9 +70,25 @@ struct SweepVerdict {
 
   // MARK: Growth
 
+  /// Returns a design's most important figure that moves, if all of its charted `curves` are flat.
+  /// The design would otherwise seem immune to the setting.
+  private func otherMovingCurve(beside curves: [Curve]) -> Curve? {
+    let own = curves[0]
+    func moves(_ column: Int) -> Bool {
+      let span = own.rows.compactMap { $0.cells[column].value }.range
+      return span.map { exceeds($0.upperBound, $0.lowerBound, in: data.columns[column]) } ?? false
+    }
+    guard !curves.contains(where: { moves($0.figure.column) }),
+      let column = data.columns.indices.first(where: moves)
+    else { return nil }
+    let figure = SweepData.Figure(design: own.figure.design, column: column)
+    return Curve(figure: figure, condition: own.condition, name: "", rows: own.rows)
+  }
+
   private func growth(of curve: Curve) -> String {
     let (number, column) = (curve.figure.column, data.columns[curve.figure.column])
-    if let cost = costInRoundTrips(curve.rows.filter(\.failure.isEmpty), number) { return cost }
+    let working = curve.rows.filter(\.failure.isEmpty)
+    if let cost = costInRoundTrips(working.isEmpty ? curve.rows : working, number) { return cost }
     let rows = curve.rows.filter { $0.cells[number].value != nil }
     let values = rows.compactMap { $0.cells[number].value }
     guard let span = values.range, let first = rows.first, let last = rows.last else {
@@ -82,7 +99,11 @@ struct SweepVerdict {
     }
     guard exceeds(span.upperBound, span.lowerBound, in: column) else {
       let scope = rows.count < curve.rows.count ? " where it has a value" : ""
-      return "\(subject(of: column)) stays at about \(text(last, number))\(scope)"
+      let ends = [span.lowerBound, span.upperBound].compactMap(values.firstIndex)
+      let texts = ends.map { text(rows[$0], number) }.distinct
+      let isSame = texts.count == 1 || span.upperBound &- span.lowerBound <= span.upperBound / 10
+      let level = isSame ? "at about \(text(last, number))" : "between \(texts.listed)"
+      return "\(subject(of: column)) stays \(level)\(scope)"
     }
     let steps = Array(zip(values, values.dropFirst()))
     let (start, end) = (values[0], values[values.count - 1])

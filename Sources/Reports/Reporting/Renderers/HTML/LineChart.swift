@@ -78,7 +78,7 @@ package struct LineChart {
 
   var markup: Markup {
     let longestEnd = curves.map(\.endLabel.count).max() ?? 0
-    let margin = longestEnd == 0 ? "" : longestEnd <= 10 ? " ends" : " ends named"
+    let margin = longestEnd == 0 ? "" : longestEnd <= 10 ? " ends" : " long-ends"
     let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
     let plot = [drawing] + lanes.map(\.markup) + [SVGLayout.xAxis(xTicks), title]
     return Markup(

@@ -110,7 +110,7 @@ enum PageStyle {
     .inset, .tracks { margin-left: var(--gutter); } .inset { margin-right: 8px; }
     .inset .track { margin-top: 2px; container-type: inline-size; }
     .ends { margin-right: 84px; }
-    .ends.named { margin-right: 150px; }
+    .long-ends { margin-right: 150px; }
     .grid { stroke: var(--line); } .axis line { stroke: var(--gray); }
     .axis-title { margin: 2px 0 0; max-width: none; text-align: center; font-size: 13px;
       color: var(--soft); }
