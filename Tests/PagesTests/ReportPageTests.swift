@@ -111,7 +111,8 @@ final class ReportPageTests: XCTestCase {
     let html = page("holds up to rtt=600ms")
     XCTAssertTrue(
       text(html).contains("below 1.2 s” is met up to a round trip of 600 ms."), text(html))
-    XCTAssertTrue(html.contains("class=\"boundary\" x1=\"25%\""))
+    // On the logarithmic axis, 600 ms is at log(6) / log(200).
+    XCTAssertTrue(html.contains("class=\"boundary\" x1=\"33.8"))
     XCTAssertTrue(html.contains("class=\"cross bad\" x=\"100%\""))
     XCTAssertFalse(page("holds nowhere from rtt=100ms to 20s").contains("class=\"boundary\""))
   }

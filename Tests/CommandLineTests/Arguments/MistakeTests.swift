@@ -28,7 +28,7 @@ final class MistakeTests: XCTestCase {
         "Missing expected argument '<other>'. To compare settings of one scenario, use --vary.",
         "compare", #line
       ),
-      ("compare a b c d e", "Unexpected argument 'e'.", "compare", #line),
+      ("compare a b c d e", "There are 5 arguments, but the limit is 4.", "compare", #line),
       (
         "run --sedes 1..3 x.json", "Unknown option '--sedes'. Did you mean '--seeds'?", "run", #line
       ),

@@ -42,6 +42,11 @@ final class DesignSweepTests: XCTestCase {
     try JSONParser.parseStrictly(Array(output(words + ["--format", "json"]).utf8))
   }
 
+  /// Returns the id of the figure of each line that a sweep draws.
+  private func charted(_ words: [String]) throws -> [String] {
+    try document(words)["charted"]?.elements?.compactMap { $0["figure"]?.string } ?? []
+  }
+
   /// Returns the value of each entry of `list` by its id.
   private func values(_ list: JSONNode?) -> [String: Int64] {
     (list?.elements ?? []).reduce(into: [:]) { $0[$1["id"]?.string ?? ""] = $1["value"]?.integer }
@@ -135,12 +140,98 @@ final class DesignSweepTests: XCTestCase {
         let code = stage.run(["sweep", files[0], files[1], "--vary", vary, "--seeds", "1"])
         XCTAssertEqual(code, .done, stage.complained)
         XCTAssertEqual(runs.runs.count, 3, vary)
-        XCTAssertTrue(stage.printed.contains("The design \(lacking) has no"), stage.printed)
+        XCTAssertTrue(stage.printed.contains("does not apply to \(lacking)"), stage.printed)
       }
       XCTAssertEqual(Stage().run("sweep", files[0], files[1], "--vary", "nowhere=1,2"), .badInput)
       let stage = Stage()
       stage.run("compare", files[0], files[1], "--vary", "rtt=1ms,2ms", "--baseline", "wide")
       XCTAssertTrue(stage.complained.contains("no option '--baseline'"), stage.complained)
+    }
+  }
+
+  func testAMistakeIsReportedForTheDesignThatHasTheSetting() throws {
+    try withDesigns { folder, files in
+      let tuned = "groups: [{ name: own, perRegion: 1, heartbeat: 500ms, electionTimeout: 5s }]"
+      try write(Self.world + tuned, to: "\(folder)/tuned.yaml")
+      let table: [(vary: String, design: String)] = [
+        ("electionTimeout=500ms,800ms", "tuned"), ("listEvery=1,2", "local"),
+        ("federation.listEvry=1s,2s", "local"),
+      ]
+      for (vary, design) in table {
+        let stage = Stage()
+        let code = stage.run("sweep", files[0], "\(folder)/\(design).yaml", "--vary", vary)
+        XCTAssertEqual(code, .badInput, vary)
+        XCTAssertTrue(stage.complained.contains("scenario \(design) cannot"), stage.complained)
+      }
+    }
+  }
+
+  func testADesignThatNeverWorksComesFirst() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = ["--vary", "rtt=3s,4s", "--seeds", "1", "--set", "duration=40s"]
+      let sweep = ["sweep", files[1], files[0]] + options
+      let screen = output(sweep)
+      XCTAssertTrue(screen.contains("wide: write fails"), screen)
+      XCTAssertTrue(screen.contains("\n\nIn wide, etcd's timers break at every point"), screen)
+      XCTAssertTrue(output(sweep + ["--format", "csv"]).contains(",elections fail\n"))
+      XCTAssertEqual(try charted(["sweep", files[0]] + options), ["apiDowntime"])
+      let loss =
+        #"faults=[{"at": "0s", "kind": "crash", "target": "a"}, "#
+        + #"{"at": "0s", "kind": "crash", "target": "b"}]"#
+      let words = ["--vary", "rtt=5ms,9ms", "--seeds", "1", "--set", "duration=30s", "--set", loss]
+      XCTAssertTrue(output(["sweep", files[0]] + words).contains("every point (no answer)"))
+    }
+  }
+
+  func testADesignWithoutTheChartedFigureShowsWhatItPaysInstead() throws {
+    try LongRun.require()
+    try withDesigns { folder, files in
+      let reads = Self.world.replacing("everywhere,", with: "a, operation: serializableGet,")
+      try write(reads + Self.designs[0].value, to: "\(folder)/reads.yaml")
+      let sweep = ["sweep", "--seeds", "1", files[0]]
+      XCTAssertEqual(
+        try charted(sweep + ["\(folder)/reads.yaml", "--vary", "rtt=5ms,50ms"]),
+        ["writeMedian", "serializableReadMedian"])
+      let fault = #"faults=[{"at": "5s", "for": "20s", "kind": "partition", "isolate": "c"}]"#
+      let options = ["--set", fault, "--set", "duration=50s", "--vary", "streamDeadAfter=2s,45s"]
+      XCTAssertEqual(try charted(sweep + [files[1]] + options).first, "apiDowntime")
+    }
+  }
+
+  func testTheFilesOfOneDesignBeginWithTheMetricThatMovesMost() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let fault = #"faults=[{"at": "5s", "for": "1s", "kind": "partition", "isolate": "c"}]"#
+      let options = ["--set", fault, "--set", "duration=20s", "--vary", "faults.0.for=1s,8s"]
+      let point = try document(["sweep", files[0], "--seeds", "1"] + options)["points"]?.elements
+      XCTAssertEqual(point?.first?["numbers"]?.elements?.first?["metric"]?.string, "client.outage")
+    }
+  }
+
+  func testTheVerdictNamesAPlateauAndDowntimeWithoutAFault() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let table: [(vary: String, part: String)] = [
+        ("network.loss=0%,1%,20%", "breaks at"),
+        ("bandwidth=500kbit/s,1Gbit/s,10Gbit/s", "bandwidth=1Gbit/s, where it levels off"),
+      ]
+      for (vary, part) in table {
+        let screen = output(["sweep", files[0], "--seeds", "1", "--vary", vary])
+        XCTAssertTrue(screen.replacing(/\s+/, with: " ").contains(part), screen)
+      }
+    }
+  }
+
+  func testTheSettingIsDrawnToScale() throws {
+    let table: KeyValuePairs<[String], Double> = [
+      ["10ms", "100ms", "100s"]: 0.25, ["1s", "2s", "6s"]: 0.2, ["push", "pull", "gossip"]: 0.5,
+    ]
+    for (values, middle) in table {
+      let rows = values.map { SweepData.Row(values: [$0], cells: []) }
+      let data = SweepData(title: "", paths: ["x"], columns: [], rows: rows, summary: [])
+      let position = try XCTUnwrap(SettingAxis(data)?.position(of: values[1]))
+      XCTAssertEqual(position, middle, accuracy: 0.01)
     }
   }
 
@@ -163,8 +254,7 @@ final class DesignSweepTests: XCTestCase {
       ]
       let table = [([], "lagMedian"), (["--metric", "write"], "client.write.latency.p50")]
       for (more, figure) in table {
-        let charted = try document(options + more)["charted"]?.elements
-        XCTAssertEqual(charted?.map { $0["figure"]?.string }, [figure])
+        XCTAssertEqual(try charted(options + more), [figure])
       }
     }
   }
@@ -227,7 +317,7 @@ final class DesignSweepTests: XCTestCase {
       let compare = ["compare", files[0], files[1], "--seeds", "1"]
       XCTAssertTrue(output(compare).contains("--chart latency"))
       let screen = output(compare + ["--chart", "latency"])
-      for part in [" wide |", "local |", "write latency", "over time", "wide (*)", "local (+)"] {
+      for part in [" wide |", "local |", "write latency", "over time", "wide (*)", "local (o)"] {
         XCTAssertTrue(screen.contains(part), "\(part)\n\(screen)")
       }
     }

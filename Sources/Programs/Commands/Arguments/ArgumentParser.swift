@@ -111,7 +111,7 @@ package struct ArgumentParser {
   private func checkCount() throws(UsageError) {
     let given = parsed.positional
     if given.count > spec.count.upperBound {
-      guard spec.count.upperBound < 10 else {
+      guard spec.count.upperBound < 4 else {
         throw parsed.error(
           "There are \(given.count) arguments, but the limit is \(spec.count.upperBound).")
       }

@@ -160,8 +160,13 @@ struct SweepCommand: Subcommand {
     let unmeasured = designs.indices.filter { !designs[$0].measuresRule(in: plans[$0]) }
     for index in unmeasured where unmeasured.count < designs.count { designs[index].rule = nil }
     for variation in variations {
-      let lacking = designs.indices.filter { !designs[$0].has(variation, in: plans[$0]) }
-      for index in lacking where lacking.count < designs.count {
+      let candidates = designs.indices.filter {
+        !designs[$0].lacksSection(of: variation, in: plans[$0])
+      }
+      let owners = candidates.filter { designs[$0].hasSetting(of: variation) }
+      // If no design has the setting, one that has its section gives the best diagnostic.
+      let varied = [owners, candidates].first { !$0.isEmpty } ?? Array(designs.indices)
+      for index in designs.indices where !varied.contains(index) {
         designs[index].lackedPaths.append(variation.path)
       }
     }

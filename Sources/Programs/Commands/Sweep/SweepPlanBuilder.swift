@@ -47,16 +47,23 @@ struct SweepPlanBuilder {
     return plan
   }
 
-  /// Returns whether the design, whose `unvariedPlan` is given, has the setting of `variation`. It
-  /// needs the section that the path names, and must accept at least one of the values.
-  func has(_ variation: SweepDimension, in plan: Plan) -> Bool {
+  /// Returns whether the design, whose `unvariedPlan` is given, lacks the optional section with
+  /// which the path of `variation` begins.
+  func lacksSection(of variation: SweepDimension, in plan: Plan) -> Bool {
     let section = String(variation.path.prefix { $0 != "." })
-    let isOptional = ["federation", "kubernetes", "gitops", "services"].contains(section)
-    if isOptional, (try? JSONParser.parseStrictly(Array(plan.document.utf8)))?[section] == nil {
-      return false
-    }
+    return ["federation", "kubernetes", "gitops", "services"].contains(section)
+      && (try? JSONParser.parseStrictly(Array(plan.document.utf8)))?[section] == nil
+  }
+
+  /// Returns whether the setting of `variation` applies to the design. It does if the design
+  /// accepts one of the values, or objects to a value and not to the key.
+  func hasSetting(of variation: SweepDimension) -> Bool {
+    let errorsOfValues: [DiagnosticCode] = [
+      .missingUnit, .badQuantity, .outOfRange, .unknownChoice, .warmupTooLong, .impossibleTiming,
+    ]
     return variation.points.contains { value in
-      source.read(bytes, overrides: overrides + [variation.overrideText(for: value)]).plan != nil
+      let result = source.read(bytes, overrides: overrides + [variation.overrideText(for: value)])
+      return result.plan != nil || result.diagnostics.contains { errorsOfValues.contains($0.code) }
     }
   }
 

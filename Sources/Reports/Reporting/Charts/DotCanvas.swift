@@ -13,7 +13,7 @@ struct CurvePen {
   static let tail: CurvePen = CurvePen(1, style: .faint)
 
   /// The character with which a curve is drawn without braille.
-  var mark: Character { Array("*+ox")[index] }
+  var mark: Character { Array("*ox+")[index] }
 
   /// Returns whether the dash pattern has a dot at this step along the curve.
   func drawsDot(atStep step: Int) -> Bool {

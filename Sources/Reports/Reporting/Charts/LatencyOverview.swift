@@ -30,8 +30,10 @@ struct LatencyOverview {
       table.cards.compactMap { $0[row]?.metric }
     }
     // The requests of kubectl have no series, but those of its API servers to etcd do.
-    let timelines = (candidates.distinct + [.writeLatency]).lazy.compactMap {
-      charts.timelineChart(of: $0)?.lines()
+    let timelines = (candidates.distinct + [.writeLatency]).lazy.compactMap { metric in
+      var chart = charts.timelineChart(of: metric)
+      chart?.showsRates = false
+      return chart?.lines()
     }
     return joined(distributions + [timelines.first { !$0.isEmpty } ?? []])
   }

@@ -8,6 +8,11 @@ struct TimelineChart {
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
   let frame: ReportFrame
+  /// Whether the strips include the throughput, or the capacity of a Kubernetes service.
+  var showsRates: Bool = true
+
+  private static let failureTitle: String = "% failed"
+  private static let leaderTitle: String = "leader"
 
   private typealias CurveSource = ChartPanel.CurveSource
   private typealias Curve = (series: SeriesRecord, pen: CurvePen, label: String)
@@ -39,7 +44,7 @@ struct TimelineChart {
     let below =
       lanes.flatMap { lane in
         lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
-      } + plot.xAxisLines(time.ticks) + legend
+      } + plot.xAxisLines(time.ticks) + legend(of: lanes)
     let height = frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
@@ -137,7 +142,8 @@ struct TimelineChart {
       series.values = series.values.map { $0.map { 1_000_000 - $0 } }
       guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
       return (
-        "% failed", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, source.pen.style
+        Self.failureTitle, { sparkline(series, fullScale: 1_000_000, $0) }, source.name,
+        source.pen.style
       )
     }
     let isShared = outcomes.haveSameTimeline
@@ -157,7 +163,7 @@ struct TimelineChart {
         return ("ok/s", { sparkline(series, fullScale: fullScaleRate, $0) }, source.name, style)
       }
     }
-    return rates + failures + faults + scenarios.flatMap(leaderLanes)
+    return (showsRates ? rates : []) + failures + faults + scenarios.flatMap(leaderLanes)
   }
 
   /// Returns whether the curve of `source` is that of calls to services in Kubernetes clusters.
@@ -188,7 +194,7 @@ struct TimelineChart {
       runs[source.scenario].leaders(of: $0.name, until: .max)
     }
     return all.filter { all.count == 1 || $0.count > 2 }.prefix(4).map { leaders in
-      ("leader", { [leaderLine(leaders, $0)] }, source.name, .plain)
+      (Self.leaderTitle, { [leaderLine(leaders, $0)] }, source.name, .plain)
     }
   }
 
@@ -204,15 +210,18 @@ struct TimelineChart {
     }.joined()
   }
 
-  private var legend: [Line] {
+  private func legend(of lanes: [RowBelowPlot]) -> [Line] {
     let rate = Quantity.rate.shortText(fullScaleRate)
     let isForUsers = metric == .callLatency && outcomes.allSatisfy { $0.hasData(.readyCapacity) }
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
-    var items = ["A full bar is \(full) or 100% failed or down."]
-    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
-    if scenarios.contains(where: { !leaderLanes(of: $0).isEmpty }) {
-      items.append("? marks no leader.")
+    let titles = lanes.map(\.left)
+    var items: [String] = []
+    if showsRates {
+      items.append("A full bar is \(full) or 100% failed or down.")
+    } else if titles.contains(Self.failureTitle) {
+      items.append("A full bar is 100% failed or down.")
     }
+    if titles.contains(Self.leaderTitle) { items.append("? marks no leader.") }
     return folded(items, to: frame.options.width, gap: 1)
   }
 

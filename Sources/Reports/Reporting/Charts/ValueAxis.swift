@@ -2,7 +2,7 @@
 struct ValueAxis {
   private let scale: LogAxis
   private let quantity: Quantity
-  private let isLogarithmic: Bool
+  let isLogarithmic: Bool
 
   /// Creates an axis that covers `values` up to a round number. A linear axis starts at 0.
   init(covering values: [Int64], _ quantity: Quantity, isLogarithmic: Bool) {

@@ -120,22 +120,24 @@ extension SweepData {
 
   /// The chart of the curves; empty if there are too few values or too many curves.
   var chart: [ReportBlock] {
-    let (curves, values) = (curves, xValues.texts)
+    let curves = curves
     // There are only four colors, each of which can be dashed.
-    guard let axis = valueAxis, values.count > 1, curves.count <= (paths.count == 1 ? 8 : 4) else {
+    guard let axis = valueAxis, let xAxis = SettingAxis(self),
+      curves.count <= (paths.count == 1 ? 8 : 4)
+    else {
       return []
     }
     let drawn = zip(curves, names(of: curves)).enumerated().map { index, named in
       let isSecond = curves[..<index].contains { $0.figure.design == named.0.figure.design }
       return line(
-        of: named.0, named.1, axis, isDashed: isSecond && designs.count > 1 && paths.count == 1)
+        of: named.0, named.1, xAxis, axis,
+        isDashed: isSecond && designs.count > 1 && paths.count == 1)
     }
-    // As many labels as fit on a phone, at equal distances from the first to the last value.
-    let least = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 199) / 200
-    let gaps = values.count - 1
-    let every = (min(least, gaps)...gaps).first(where: gaps.isMultiple) ?? gaps
-    let ticks = stride(from: 0, to: values.count, by: every).map {
-      AxisTick(Double($0) / Double(values.count - 1), withSpacedUnit(values[$0]))
+    // As many labels as fit on a phone, whose plot is about 28 characters wide.
+    let room = Double((xAxis.values.map(\.columns).max() ?? 1) + 3) / 28
+    var ticks = Array(xAxis.ticks.prefix(2))
+    for tick in xAxis.ticks where ticks.allSatisfy({ abs($0.position - tick.position) >= room }) {
+      ticks.insert(tick, at: ticks.count - 1)
     }
     let chart = LineChart(
       title: subjectOfChart.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
@@ -143,7 +145,8 @@ extension SweepData {
       limit: limit.map {
         AxisTick(axis.position($0), "Requirement: \(requirement?.bound ?? "limit")")
       },
-      height: 280, xTitle: SettingName(paths[xSetting]).title + " (simulated values, evenly spaced)"
+      height: 280,
+      xTitle: SettingName(paths[xSetting]).title + (xAxis.isLogarithmic ? " (log scale)" : "")
     )
     let hasFailure = rows.contains { !$0.failure.isEmpty }
     let note =
@@ -151,33 +154,24 @@ extension SweepData {
     return [.lineChart(chart)] + (hasFailure ? [.smallPrint(note)] : [])
   }
 
-  private func line(of curve: Curve, _ name: BadgedName, _ axis: ValueAxis, isDashed: Bool)
+  private func line(
+    of curve: Curve, _ name: BadgedName, _ xAxis: SettingAxis, _ axis: ValueAxis, isDashed: Bool
+  )
     -> LineChart.Curve
   {
-    let (values, setting) = (xValues.texts, xSetting)
-    let placed = curve.rows.map { (x: xPosition($0.values[setting], among: values) ?? 0, row: $0) }
+    let setting = xSetting
+    let placed = curve.rows.map { (x: xAxis.position(of: $0.values[setting]) ?? 0, row: $0) }
     let points = placed.map { x, row in
       row.cells[curve.figure.column].value.map {
         LineChart.Point(x: x, y: axis.position($0), mark: row.failure.isEmpty ? .dot : .ring)
       }
     }
     let boundary = boundary(of: curve).flatMap { value in
-      xPosition(value, among: values).map { AxisTick($0, "Limit: \(withSpacedUnit(value))") }
+      xAxis.position(of: value).map { AxisTick($0, "Limit: \(withSpacedUnit(value))") }
     }
     return LineChart.Curve(
       name: name, points: points, endLabel: curve.name.cut(to: 22), isDashed: isDashed,
       crosses: placed.filter { !$0.row.failure.isEmpty && !isDashed }.map(\.x), boundary: boundary)
-  }
-
-  /// Returns the position of `value` on an axis of evenly spaced `values`; nil if it is outside.
-  private func xPosition(_ value: String, among values: [String]) -> Double? {
-    let last = Double(values.count - 1)
-    if let index = values.firstIndex(of: value) { return Double(index) / last }
-    let sizes = values.compactMap { ParsedQuantity($0)?.value }
-    guard let size = ParsedQuantity(value)?.value, sizes.count == values.count,
-      let next = sizes.firstIndex(where: { $0 >= size }), next > 0
-    else { return nil }
-    return (Double(next) - (sizes[next] - size) / (sizes[next] - sizes[next - 1])) / last
   }
 }
 

@@ -67,16 +67,24 @@ extension SweepData: Reportable {
   }
 
   /// The charted figures, and then the others. Of several designs, only those have a row of the
-  /// scorecard in which it changes.
+  /// scorecard in which it moves, or which never work. Each design gets one column that moves
+  /// before any gets a second.
   private var figures: [Figure] {
     let all = columns.indices.flatMap { column in
       designs.indices.map { Figure(design: $0, column: column) }
     }
-    let others = all.filter { figure in
-      let texts = rows.filter { $0.design == figure.design }.map { $0.cells[figure.column].text }
-      return designs.count == 1 || columns[figure.column].row == nil || Set(texts).count > 1
+    let lines = charted.filter(all.contains)
+    guard designs.count > 1 else { return (lines + all).distinct }
+    let telling = (lines + all).filter { figure in
+      let own = rows.filter { $0.design == figure.design }
+      let isOfFailure = own.allSatisfy {
+        !$0.failure.isEmpty && $0.cells[figure.column].value != nil
+      }
+      return isOfFailure || moves(figure.column, in: own)
     }
-    return (charted.filter(all.contains) + others).distinct
+    let metrics = all.filter { columns[$0.column].row == nil }
+    let firsts = designs.indices.compactMap { design in telling.first { $0.design == design } }
+    return (lines + metrics + firsts + telling).distinct
   }
 
   /// Returns the table with the charted figures, and with as many others as fit beside them.

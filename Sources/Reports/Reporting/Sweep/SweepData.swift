@@ -53,6 +53,9 @@ struct SweepData {
     let name: String
     /// Its points, from left to right.
     let rows: [Row]
+
+    var hasValue: Bool { rows.contains { $0.cells[figure.column].value != nil } }
+    var alwaysFails: Bool { rows.allSatisfy { !$0.failure.isEmpty } }
   }
 
   /// The title of the scenario, or the names of several.
@@ -149,10 +152,22 @@ struct SweepData {
     )
   }
 
+  /// Returns whether the figure in `column` clearly differs between some of `rows`.
+  func moves(_ column: Int, in rows: [Row]) -> Bool {
+    guard let span = rows.compactMap({ $0.cells[column].value }).range else { return false }
+    return columns[column].exceeds(span.upperBound, span.lowerBound)
+  }
+
   var subjectOfChart: String { chartSubject ?? columns.first?.title ?? "" }
 }
 
 extension SweepData.Column {
+  /// Returns whether `high` is clearly above `low`, by the margin of a comparison, or for a metric
+  /// by a fifth.
+  func exceeds(_ high: Int64, _ low: Int64) -> Bool {
+    row?.isClearlyWorse(high, than: low) ?? (high &- low > low / 5)
+  }
+
   init(_ measure: Measure) {
     self.init(
       id: "\(measure.metric.rawValue).\(measure.statistic.rawValue)", title: measure.title,

@@ -12,7 +12,8 @@ struct SweepFigures {
   private var scoreRows: [ScoreRow] = []
   private(set) var charted: [SweepData.Figure] = []
   private let report: SweepReport
-  private let failures: [String]
+  /// How the design fails at each point; empty where it works.
+  let failures: [String]
 
   init(_ report: SweepReport, requested: [Measure]) {
     (self.report, measures) = (report, requested)
@@ -52,23 +53,24 @@ struct SweepFigures {
   private var movingRows: [ScoreRow] {
     let all = report.designs.indices.map(indexes)
     let working = all.map { $0.filter { failures[$0].isEmpty } }
-    var rows = [working, all].flatMap { designs -> [ScoreRow] in
-      let tables = designs.map(table)
-      let moving = Scorecard.rankedRows.filter { row in tables.contains { $0.moves(row) } }
-      return Scorecard.ordered(moving) { row in
-        tables.filter { $0.moves(row) }.map { $0.movement(of: row) }.max() ?? 0
-      }
-    }.distinct
+    // The worst harm of a design that never works matters although it does not move.
+    let neverWorking = zip(all, working).filter { !$0.isEmpty && $1.isEmpty }.map(\.0)
+    let constantHarms = neverWorking.compactMap { table($0).harms.first }
+    var rows = (rowsThatMove(within: working) + rowsThatMove(within: all) + constantHarms).distinct
     // Distance is paid for in every request and every change.
     let delays = table(Array(cards.indices)).latencies + [.lagMedian]
     if variesDistance { rows = (delays.filter(rows.contains) + rows).distinct }
-    // These only follow from other rows.
-    let effects = rows.filter { row in
-      [.regionsDown, .regionsNotRecovered, .headroom, .traffic].contains(row)
-        || row.measured?.quantity == .staleReads && rows.contains(where: \.isLag)
-        || row.measured?.isTail == true && rows.contains { $0 == row.declaration.main }
-    }
+    let effects = rows.filter { $0.onlyFollows(from: rows) }
     return rows.filter { !effects.contains($0) } + effects
+  }
+
+  /// Returns the rows that move within one of the `groups` of points, the largest movement first.
+  private func rowsThatMove(within groups: [[Int]]) -> [ScoreRow] {
+    let tables = groups.map(table)
+    let moving = Scorecard.rankedRows.filter { row in tables.contains { $0.moves(row) } }
+    return Scorecard.ordered(moving) { row in
+      tables.filter { $0.moves(row) }.map { $0.movement(of: row) }.max() ?? 0
+    }
   }
 
   /// The metrics of a comparison's table that change by a quarter, the largest change first. They
@@ -101,11 +103,11 @@ struct SweepFigures {
     let showsTrade = main.isUsualDelay && (report.designs.count > 1 || variesDistance)
     let lines = report.designs.indices.flatMap { design -> [(design: Int, row: ScoreRow)] in
       let own = table(indexes(of: design))
-      // One cluster has no lag, so its latency stands in that place.
-      let isReplaced = main.isLag && own.cards.allSatisfy { $0[main] == nil }
-      var rows = isReplaced ? [] : [main]
-      if isReplaced || showsTrade && main == .lagMedian { rows += own.latencies.prefix(1) }
-      if showsTrade, own.moves(.lagMedian) { rows.append(.lagMedian) }
+      var rows = [own.hasFigure(in: main) ? main : own.substitute(for: main, among: whole)]
+      if showsTrade, main == .lagMedian { rows += own.latencies.prefix(1) }
+      if showsTrade, moving.contains(.lagMedian), own.hasFigure(in: .lagMedian) {
+        rows.append(.lagMedian)
+      }
       return rows.distinct.map { (design, $0) }
     }
     return lines.filter { $0.row == main } + lines.filter { $0.row != main }
@@ -144,13 +146,13 @@ struct SweepFigures {
   var chartSubject: String {
     guard measures.isEmpty else { return measures[0].title }
     let rows = charted.map { scoreRows[$0.column] }.distinct
-    guard let first = rows.first else { return "" }
+    guard !rows.isEmpty else { return "" }
     let isRegional = cards.contains { card in rows.contains { card[$0]?.region != nil } }
     let place = isRegional ? " in the worst region" : ""
     let areUsual = rows.allSatisfy {
       $0.measured?.period == .normal && $0.measured?.isTail == false
     }
-    let subject = rows.count == 1 ? first.subject : areUsual ? "median latency" : "time"
+    let subject = rows.count > 1 && areUsual ? "median latency" : rows.map(\.subject).listed
     let period = rows.allSatisfy { $0.measured?.period == .normal } ? disturbed : nil
     return subject + place + (period.map { " " + PeriodWords($0).label(of: .normal) } ?? "")
   }
@@ -164,11 +166,36 @@ extension ClosedRange<Int64> {
 }
 
 extension ScoreRow {
+  /// Returns whether this row only shows an effect of others that are `moving`.
+  fileprivate func onlyFollows(from moving: [ScoreRow]) -> Bool {
+    guard let measured else {
+      return [.regionsDown, .regionsNotRecovered, .headroom, .traffic].contains(self)
+    }
+    if measured.quantity == .staleReads, moving.contains(where: \.isLag) { return true }
+    if measured.period == .after { return moving.contains(.of(measured.quantity, .fault)) }
+    return measured.isTail && moving.contains { $0 == declaration.main }
+  }
+
   /// Whether this is the median of a latency or of the lag in normal operation.
   fileprivate var isUsualDelay: Bool { Self.latencies.contains(self) || self == .lagMedian }
 }
 
 extension ScorecardTable {
+  fileprivate func hasFigure(in row: ScoreRow) -> Bool { cards.contains { $0[row] != nil } }
+
+  /// Returns the row to chart for a design that has no figure in `row`. One cluster has no lag, and
+  /// pays with its latency instead, or in a fault with its downtime. A design with another kind of
+  /// request shows that one. `whole` has the points of all designs.
+  fileprivate func substitute(for row: ScoreRow, among whole: ScorecardTable) -> ScoreRow {
+    let isDelay = row.isLag || row.measured?.quantity.isRequest == true
+    guard isDelay, let request = (latencies + whole.latencies).first?.measured?.quantity else {
+      return row
+    }
+    let period = row.measured?.period ?? (hasFigure(in: .of(request, .fault)) ? .fault : .normal)
+    if row.isLag, period != .normal, harms.contains(.apiDowntime) { return .apiDowntime }
+    return .of(request, period, isTail: row.measured?.isTail == true)
+  }
+
   /// Returns how much the change of `row` matters: its gap in severity, times the share by which it
   /// changes. A long outage that wavers is thereby less important than a short one that doubles.
   fileprivate func movement(of row: ScoreRow) -> Double {

@@ -7,35 +7,15 @@ struct SweepLineChart {
   private let frame: ReportFrame
   private let curves: [SweepData.Curve]
   private let axis: ValueAxis
-  /// The position of each value on the x axis, from 0 to 1.
-  private let ticks: [AxisTick]
-  private let values: [String]
-  private let isXLogarithmic: Bool
+  private let xAxis: SettingAxis
 
   /// Fails if there is nothing to draw, or if there are more curves than markers.
   init?(_ data: SweepData, _ frame: ReportFrame) {
-    let (texts, sizes) = data.xValues
-    (self.data, self.frame, values) = (data, frame, texts)
-    curves = data.curves.filter { curve in
-      curve.rows.contains { $0.cells[curve.figure.column].value != nil || !$0.failure.isEmpty }
-    }
-    guard let axis = data.valueAxis, texts.count > 1, curves.count <= Self.markers(frame).count
-    else {
-      return nil
-    }
-    self.axis = axis
-    let (first, last) = (sizes?.first ?? 0, sizes?.last ?? 0)
-    isXLogarithmic = first > 0 && last >= 10 * first
-    var scaled = texts.indices.map(Double.init)
-    if let sizes, first < last {
-      // The logarithm takes integers, so it gets the ratio to the first value in millionths.
-      scaled =
-        isXLogarithmic ? sizes.map { LogAxis.log2(Int64(min($0 / first * 1e6, 9e18))) } : sizes
-    }
-    let span = scaled[scaled.count - 1] - scaled[0]
-    ticks = zip(texts, scaled).map { [scaled] in
-      AxisTick(($1 - scaled[0]) / span, data.withSpacedUnit($0))
-    }
+    curves = data.curves.filter { $0.hasValue || $0.rows.contains { !$0.failure.isEmpty } }
+    guard let axis = data.valueAxis, let xAxis = SettingAxis(data),
+      curves.count <= Self.markers(frame).count
+    else { return nil }
+    (self.data, self.frame, self.axis, self.xAxis) = (data, frame, axis, xAxis)
   }
 
   private static func markers(_ frame: ReportFrame) -> [Character] {
@@ -46,15 +26,20 @@ struct SweepLineChart {
   private var strokes: [Character] { Array(frame.charset == .ascii ? "'-." : "▔─▁") }
 
   private var titleLines: [Line] {
-    let logarithmic = [isXLogarithmic, !axis.titleSuffix.isEmpty]
-    let scales = logarithmic.allSatisfy(\.self) ? " (log scales)" : axis.titleSuffix
+    let scales =
+      switch (xAxis.isLogarithmic, axis.isLogarithmic) {
+      case (true, true): " (log scales)"
+      case (true, false): " (log x axis)"
+      case (false, true): " (log y axis)"
+      case (false, false): ""
+      }
     return frame.titleLines("\(data.subjectOfChart), by \(data.paths[data.xSetting])\(scales)")
   }
 
   private var legend: [Line] {
     let hasFailure = curves.contains { $0.rows.contains { !$0.failure.isEmpty } }
     return hasFailure
-      ? [Line("An X beside a marker or a figure means that its design fails there.")] : []
+      ? frame.wrapped("An X beside a marker or a figure means that its design fails there.") : []
   }
 
   /// The number of lines for the title, the x axis and the legend.
@@ -72,13 +57,12 @@ struct SweepLineChart {
     var labels = [String?](repeating: nil, count: rows)
     for tick in yTicks.reversed() { labels[grid.row(at: tick.position)] = tick.label }
     let ends = curves.indices.map { index in
-      let height = points(of: index).last?.y ?? 1
+      let height = points(of: index).last { $0.y != nil || $0.fails }?.y ?? 1
       return TerminalPlot.EndLabel(
         text: Span(names[index], style(of: index)), height: height, row: grid.row(at: height))
     }
-    let xTicks = [ticks[0], ticks[ticks.count - 1]] + ticks.dropFirst().dropLast()
     return titleLines + plot.lines(area: grid.cells, tickLabels: labels, ends: ends)
-      + plot.xAxisLines(xTicks) + legend
+      + plot.xAxisLines(xAxis.ticks) + legend
   }
 
   private func style(of curve: Int) -> Style {
@@ -98,11 +82,8 @@ struct SweepLineChart {
   private func points(of index: Int) -> [(x: Double, y: Double?, fails: Bool)] {
     let (curve, setting) = (curves[index], data.xSetting)
     return curve.rows.compactMap { row in
-      values.firstIndex(of: row.values[setting]).map {
-        (
-          ticks[$0].position, row.cells[curve.figure.column].value.map(axis.position),
-          !row.failure.isEmpty
-        )
+      xAxis.position(of: row.values[setting]).map {
+        ($0, row.cells[curve.figure.column].value.map(axis.position), !row.failure.isEmpty)
       }
     }
   }
@@ -120,15 +101,10 @@ struct SweepLineChart {
     }
   }
 
-  /// Draws a curve's markers. A design's first curve has its failures, which are at the top where
-  /// they have no value.
+  /// Draws a curve's markers. A failure without a value is at the top.
   private func drawMarkers(of index: Int, on grid: inout Grid) {
-    let curve = curves[index]
-    let isFirst = !curves[..<index].contains {
-      $0.figure.design == curve.figure.design && $0.condition == curve.condition
-    }
-    for point in points(of: index) where point.y != nil || point.fails && isFirst {
-      let glyphs = [Self.markers(frame)[index]] + (point.fails && isFirst ? ["X"] : [])
+    for point in points(of: index) where point.y != nil || point.fails {
+      let glyphs = [Self.markers(frame)[index]] + (point.fails ? ["X"] : [])
       for glyph in glyphs {
         grid.mark(Span(String(glyph), style(of: index)), x: point.x, height: point.y ?? 1)
       }

@@ -32,7 +32,13 @@ package struct SweepPoint: Sendable {
     if !note.isEmpty { return note }
     if outcome.failingElections != nil { return Self.failingElections }
     if ScoreRow.latencies.contains(where: { card[$0]?.isUnanswered == true }) { return "no answer" }
+    let hasAnswer = ScoreRow.allCases.contains {
+      $0.measured?.quantity.isRequest == true && card[$0]?.value != nil
+    }
+    if !hasAnswer, card.isUnended(.apiDowntime) { return "no answer" }
+    guard !outcome.isDisturbed else { return "" }
     let failed = [ScoreRow.requestsFailed, .callsFailed].compactMap { card[$0]?.value }.max() ?? 0
-    return !outcome.isDisturbed && failed > 50_000 ? "requests fail" : ""
+    if failed > 50_000 { return "requests fail" }
+    return card.showsHarm(.apiDowntime) ? "downtime" : ""
   }
 }

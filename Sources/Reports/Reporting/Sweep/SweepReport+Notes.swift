@@ -19,9 +19,9 @@ extension SweepReport {
           + "least 10 min."
       )
     }
-    if points.contains(where: \.isRefusedByEtcd) {
+    if let point = points.first(where: \.isRefusedByEtcd) {
       notes.append(
-        "etcd would not start with the values marked \"etcd refuses\": it needs an election "
+        "etcd would not start with values such as \(place(of: point)): it needs an election "
           + "timeout of 5 heartbeats to 50 s.")
     }
     return notes + warnings
@@ -34,7 +34,7 @@ extension SweepReport {
 
   private var flatLines: [String] {
     zip(designs, shortNames).flatMap { design, name in
-      design.lackedPaths.map { "The design \(name) has no `\($0)`, so its line is flat." }
+      design.lackedPaths.map { "`\($0)` does not apply to \(name), so its figures are flat." }
     }
   }
 

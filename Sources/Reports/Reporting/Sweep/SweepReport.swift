@@ -95,8 +95,11 @@ package struct SweepReport: Exportable, Sendable {
     let lags = [Metric.syncLag, .discoveryLag].filter { lag in
       rule == nil && outcomes.common(\.roundTrips) == nil && outcomes.contains { $0.hasData(lag) }
     }
-    let usual = designs.indices.flatMap { design in
+    var usual = designs.indices.flatMap { design in
       Measure.columns(nil, points.filter { $0.design == design }.map(\.outcome))
+    }
+    if rule == nil, designs.count == 1, let index = indexOfMostAffected(usual) {
+      usual.insert(usual.remove(at: index), at: 0)
     }
     for measure in lags.map({ .number($0, .p50, .none) }) + usual + shown.compactMap(\.measure)
     where !measures.contains(where: measure.isSame) {
@@ -105,17 +108,32 @@ package struct SweepReport: Exportable, Sendable {
     return measures
   }
 
+  /// Returns the index of a measure that varies much more than the first: the downtime if it does,
+  /// and else the one with the largest ratio of highest to lowest value. The files of release 0.6
+  /// have that one first, and programs may rely on its position.
+  private func indexOfMostAffected(_ measures: [Measure]) -> Int? {
+    let spreads = measures.map { measure -> Double in
+      let values = points.compactMap { measure.values(of: $0.outcome).merged }.map(Double.init)
+      guard let low = values.min(), let high = values.max(), high > 0 else { return 1 }
+      return high / max(low, high / 100)
+    }
+    let outage = measures.firstIndex { $0.metric == .outage }
+    let most = spreads.indices.max { spreads[$0] < spreads[$1] }
+    return [outage, most].compactMap(\.self).first { spreads[$0] > spreads[0] * 1.5 }
+  }
+
   /// Returns one row for each point and measure. The value is empty where there is no data. With
-  /// several designs, the first column names the design.
+  /// several designs, the first column names the design, and the note has every kind of failure.
   package func csv(_ options: ReportOptions) -> String {
     let figures = SweepFigures(self, requested: requestedMeasures(options))
     let (measures, names) = (exportedMeasures(options, shown: figures.columns), shortNames)
     let head =
       (designs.count > 1 ? ["design"] : []) + paths.map(csvField)
       + ["metric,statistic,value,unit,display_value,display_unit,note"]
-    let rows = points.flatMap { point in
+    let rows = zip(points, figures.failures).flatMap { point, failure in
+      let remark = designs.count > 1 ? failure : point.note
       let place = ((designs.count > 1 ? [names[point.design]] : []) + point.values).map(csvField)
-      let note = [isInterrupted ? "sweep interrupted" : "", point.note].filter { !$0.isEmpty }
+      let note = [isInterrupted ? "sweep interrupted" : "", remark].filter { !$0.isEmpty }
       return zip(measures, Measure.values(of: point.outcome, measures)).map { measure, values in
         place + [
           measure.metric.rawValue, measure.statistic.rawValue,

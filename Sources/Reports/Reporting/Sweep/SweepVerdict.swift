@@ -24,14 +24,21 @@ struct SweepVerdict {
       if let known { groups[known].append(curve) } else { groups.append([curve]) }
     }
     guard groups.count <= 4 else { return data.charted.map(extremes) }
-    let trends = groups.map { group in
-      let described = group + [otherMovingCurve(beside: group)].compactMap(\.self)
-      return sentence(about: group[0], described.map(growth).joined(separator: ", and "))
-    }
-    let limits = groups.compactMap { group in
-      limit(of: group[0]).map { sentence(about: group[0], $0) }
-    }
-    return trends + crossings(of: curves).prefix(2) + limits
+    // A design that never works comes first, and has a trend only if it has figures.
+    let broken = groups.filter { $0[0].alwaysFails }
+    let working = groups.filter { !$0[0].alwaysFails }
+    let trends = groups.filter { !$0[0].alwaysFails || $0.contains(where: \.hasValue) }.map(trend)
+    return limits(of: broken) + trends + crossings(of: curves).prefix(2) + limits(of: working)
+  }
+
+  private func trend(of group: [Curve]) -> String {
+    let other = group[0].alwaysFails ? nil : otherMovingCurve(beside: group)
+    let described = group + [other].compactMap(\.self)
+    return sentence(about: group[0], described.map(growth).joined(separator: ", and "))
+  }
+
+  private func limits(of groups: [[Curve]]) -> [String] {
+    groups.compactMap { group in limit(of: group[0]).map { sentence(about: group[0], $0) } }
   }
 
   /// Returns `clause` as a sentence that names the design and the condition of `curve`.
@@ -54,12 +61,6 @@ struct SweepVerdict {
     "\(data.shortPaths[data.xSetting])=\(row.values[data.xSetting])"
   }
 
-  /// Returns whether `high` is clearly above `low`, by the margin of a comparison, or for
-  /// a metric by a fifth.
-  private func exceeds(_ high: Int64, _ low: Int64, in column: SweepData.Column) -> Bool {
-    column.row?.isClearlyWorse(high, than: low) ?? (high &- low > low / 5)
-  }
-
   private func subject(of column: SweepData.Column) -> String {
     column.row == nil ? "the figure for \(column.phrase)" : "the \(column.phrase)"
   }
@@ -74,10 +75,7 @@ struct SweepVerdict {
   /// The design would otherwise seem immune to the setting.
   private func otherMovingCurve(beside curves: [Curve]) -> Curve? {
     let own = curves[0]
-    func moves(_ column: Int) -> Bool {
-      let span = own.rows.compactMap { $0.cells[column].value }.range
-      return span.map { exceeds($0.upperBound, $0.lowerBound, in: data.columns[column]) } ?? false
-    }
+    func moves(_ column: Int) -> Bool { data.moves(column, in: own.rows) }
     guard !curves.contains(where: { moves($0.figure.column) }),
       let column = data.columns.indices.first(where: moves)
     else { return nil }
@@ -97,24 +95,41 @@ struct SweepVerdict {
     guard rows.count > 1 else {
       return "\(subject(of: column)) is \(text(first, number)) with \(place(first))"
     }
-    guard exceeds(span.upperBound, span.lowerBound, in: column) else {
+    guard column.exceeds(span.upperBound, span.lowerBound) else {
       let scope = rows.count < curve.rows.count ? " where it has a value" : ""
       let ends = [span.lowerBound, span.upperBound].compactMap(values.firstIndex)
       let texts = ends.map { text(rows[$0], number) }.distinct
       let isSame = texts.count == 1 || span.upperBound &- span.lowerBound <= span.upperBound / 10
-      let level = isSame ? "at about \(text(last, number))" : "between \(texts.listed)"
+      let about = span.upperBound == 0 ? "at" : "at about"
+      let level = isSame ? "\(about) \(text(last, number))" : "between \(texts.listed)"
       return "\(subject(of: column)) stays \(level)\(scope)"
     }
     let steps = Array(zip(values, values.dropFirst()))
     let (start, end) = (values[0], values[values.count - 1])
-    let rises = exceeds(end, start, in: column) && !steps.contains { exceeds($0, $1, in: column) }
-    let falls = exceeds(start, end, in: column) && !steps.contains { exceeds($1, $0, in: column) }
+    let rises = column.exceeds(end, start) && !steps.contains { column.exceeds($0, $1) }
+    let falls = column.exceeds(start, end) && !steps.contains { column.exceeds($1, $0) }
     guard data.xValues.sizes != nil, rises || falls else {
       return range(of: rows, number, place)
     }
     let verb = rises ? "rises" : "falls"
+    let plateau = startOfPlateau(in: rows, number)
+    let reached = plateau ?? last
     return "\(subject(of: column)) \(verb) from \(text(first, number)) with \(place(first)) to "
-      + "\(text(last, number)) with \(place(last))"
+      + "\(text(reached, number)) with \(place(reached))"
+      + (plateau == nil ? "" : ", where it levels off")
+  }
+
+  /// Returns the first of several last `rows` that have about the same figure in `column`. Returns
+  /// nil if there are none, or if only a failure or the end of the run limits that figure.
+  private func startOfPlateau(in rows: [Row], _ column: Int) -> Row? {
+    let values = rows.compactMap { $0.cells[column].value }
+    precondition(values.count == rows.count && !rows.isEmpty, "every row needs a value")
+    let (last, end) = (rows[rows.count - 1], values[values.count - 1])
+    let isCutShort = data.columns[column].row.map(cards[index(of: last)].isUnended) ?? false
+    guard last.failure.isEmpty, !isCutShort else { return nil }
+    let tolerance = min(end, abs(end &- values[0])) / 50
+    let length = values.reversed().prefix { abs($0 &- end) <= tolerance }.count
+    return length > 1 ? rows[rows.count - length] : nil
   }
 
   /// Returns the clause with the lowest and the highest of `rows`, which must all have a value.
@@ -206,8 +221,8 @@ struct SweepVerdict {
       guard let own = row.cells[number].value,
         let theirs = other.rows.first(where: { $0.values == row.values })?.cells[number].value
       else { return nil }
-      if exceeds(theirs, own, in: column) { return (row, one.figure.design) }
-      return exceeds(own, theirs, in: column) ? (row, other.figure.design) : nil
+      if column.exceeds(theirs, own) { return (row, one.figure.design) }
+      return column.exceeds(own, theirs) ? (row, other.figure.design) : nil
     }
     guard
       let (before, after) = zip(leaders, leaders.dropFirst()).first(where: {

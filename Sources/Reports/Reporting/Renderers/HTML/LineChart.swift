@@ -115,7 +115,10 @@ package struct LineChart {
     if curves.allSatisfy({ unbrokenSegments($0).isEmpty }) {
       parts.append(Markup("text", ["x": "75%", "y": "60%", "text-anchor": "middle"], "no data"))
     }
-    let label = ([title] + curves.map { "\($0.name.text) \($0.endLabel)" }).joined(separator: "; ")
+    let names = curves.map {
+      $0.name.text == $0.endLabel ? $0.endLabel : "\($0.name.text) \($0.endLabel)"
+    }
+    let label = ([title] + names).joined(separator: "; ")
     return Markup(
       "svg", ["role": "img", "aria-label": label, "width": "100%", "height": "\(height + 2)"],
       parts + curves.enumerated().map(markerMarkup) + endLabels)
@@ -199,8 +202,14 @@ package struct LineChart {
 
   /// The labels in the right margin, moved up where they would overlap.
   private var endLabels: [Markup] {
-    let ends = curves.filter { !$0.endLabel.isEmpty }.compactMap { curve in
-      unbrokenSegments(curve).last?.last.map { (curve: curve, y: pixelY($0.y) + 4) }
+    let ends = curves.enumerated().compactMap { index, curve -> (curve: Curve, y: Double)? in
+      guard !curve.endLabel.isEmpty else { return nil }
+      let last = unbrokenSegments(curve).last?.last
+      // A curve that ends in a failure has its label beside that cross.
+      if let cross = curve.crosses.last, cross > last?.x ?? -1 {
+        return (curve, annotationY(ofCurve: index))
+      }
+      return last.map { (curve, pixelY($0.y) + 4) }
     }
     var free = Double(height)
     return ends.sorted { $0.y > $1.y }.enumerated().map { index, end in
