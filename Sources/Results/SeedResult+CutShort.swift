@@ -20,9 +20,23 @@ extension SeedResult {
       record.metric == metric && record.window == window
         && filter.pairs.allSatisfy { record.labels[$0.name] ?? $0.value == $0.value }
     }
-    guard !open.isEmpty, Self.continuousWork.contains(metric) else { return open }
-    let ordinary = ordinaryAge(of: metric, filter)
-    return open.filter { $0.value.histogram?.max ?? 0 > ordinary }
+    switch metric {
+    case .unserved:
+      // The downtime of all requests does not grow while only the reads or the writes fail.
+      return open.filter { $0.labels[.operation] == filter[.operation] }
+    case .convergence: return unfinished(.syncLag).isEmpty ? [] : open
+    case _ where !open.isEmpty && Self.continuousWork.contains(metric):
+      let ordinary = ordinaryAge(of: metric, filter)
+      return open.filter { isStalled($0, ordinaryAge: ordinary) }
+    default: return open
+    }
+  }
+
+  /// Returns whether the run has left copies or watch events stalled. Returns nil for any other
+  /// `metric`, and if nothing is recorded as cut short, as in a result from before 0.7.
+  package func hasStalledChanges(_ metric: Metric, _ filter: Labels) -> Bool? {
+    guard [.syncLag, .watchDelay].contains(metric), !cutShort.isEmpty else { return nil }
+    return !unfinished(metric, filter).isEmpty
   }
 
   /// Returns the value that a statistic would have if the unfinished work never ended, which is
@@ -54,17 +68,27 @@ extension SeedResult {
     }
   }
 
+  /// Returns whether the pending work of `record` is stalled or falling behind, and not in flight.
+  private func isStalled(_ record: MetricRecord, ordinaryAge: Int64) -> Bool {
+    guard let age = record.value.histogram?.max, age > Self.leastStall else { return false }
+    guard !hasGrowingBacklog else { return true }
+    return switch DelayTrend(before: record, age: age, in: self) {
+    case .steady: false
+    case .growing: true
+    case .unknown: age > ordinaryAge
+    }
+  }
+
   /// Returns the age that work reaches without being stalled: its usual p99, and as for downtime
-  /// at least a second and three times its usual median. A growing backlog has no usual age.
+  /// at least three times its usual median.
   private func ordinaryAge(of metric: Metric, _ filter: Labels) -> Int64 {
-    guard !hasGrowingBacklog else { return Self.leastStall }
     let beforeFault = disturbances.isEmpty ? nil : histogram(metric, filter: filter, phase: .normal)
     let open = cutShort.filter {
       $0.metric == metric && $0.window == nil && $0.labels.matches(filter)
     }
     let usual = beforeFault ?? histogram(metric, filter: filter)?.removing(open)
     let (median, tail) = (usual?.value(of: .p50) ?? 0, usual?.value(of: .p99) ?? 0)
-    return max(Self.leastStall, min(median, .max / 3) * 3, tail)
+    return max(min(median, .max / 3) * 3, tail)
   }
 }
 

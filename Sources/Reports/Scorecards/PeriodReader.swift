@@ -98,11 +98,13 @@ struct PeriodReader {
     }
     let down = reader.unansweredPlaces(metric, measured.statistic, measured.period, filter)
     let silent = down.map { Labels(filter.pairs + $0.pairs.filter { names.contains($0.name) }) }
+    let isReelected =
+      measured.period != .normal && outcome.runs.contains { $0.number(.leaderChanges) ?? 0 > 0 }
     return Set(samples.keys).union(silent).sorted().compactMap { place in
       var figure = ScoreFigure(value: nil, metric: metric)
       (figure.statistic, figure.filter, figure.phase) = (measured.statistic, place, measured.period)
       figure.region = regionCount > 1 ? place[quantity.regionLabel] : nil
-      figure.hasRandomLeader = outcome.settings[.hasRandomLeader] != nil
+      figure.hasRandomLeader = isReelected || outcome.settings[.hasRandomLeader] != nil
       figure.isUnanswered = silent.contains(where: place.matches)
       if !figure.isUnanswered { figure.estimate(from: samples[place] ?? []) }
       return figure.isUnanswered || figure.value != nil ? figure : nil

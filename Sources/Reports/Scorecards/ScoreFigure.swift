@@ -28,8 +28,8 @@ package struct ScoreFigure: Equatable, Sendable {
   /// The values that other samples of the same runs could have given; nil unless the figure is a
   /// percentile or the share of stale reads.
   var plausible: ClosedRange<Int64>?
-  /// Whether the figure depends on which region happens to win the first election.
-  var hasRandomLeader: Bool = false
+  /// Whether the figure depends on which region happens to win an election.
+  package internal(set) var hasRandomLeader: Bool = false
   /// The part of `value` that does no harm, because the cluster that waited was down.
   var excused: Int64 = 0
   /// The index of a run that ended during the outage; nil if the outage ended in all runs.
@@ -89,7 +89,7 @@ struct FigureReader {
   let region: String?
 
   /// Returns a scalar, or the maximum of a distribution, in the worst seed and the worst region.
-  /// What is still in flight at the end counts as an outage only if it is older than `usualAge`.
+  /// In a result from before 0.7, what is in flight at the end is an outage only beyond `usualAge`.
   func longest(
     _ metric: Metric, _ filter: Labels = .none, by label: LabelName = .region, usualAge: Int64 = 0
   ) -> ScoreFigure? {
@@ -127,7 +127,8 @@ struct FigureReader {
     let mark = Labels(filter.pairs.filter { ![.kind, .service].contains($0.name) })
       .with(kind: metric.rawValue)
     figure.markUnrecovered { run in
-      outcome.runs[run].records(of: .unrecovered).contains {
+      if let isStalled = outcome.runs[run].hasStalledChanges(metric, filter) { return isStalled }
+      return outcome.runs[run].records(of: .unrecovered).contains {
         // Results before 0.5 do not name the service.
         $0.labels.matches(mark) && $0.value.scalar ?? 0 > usualAge
           && $0.labels[.service] ?? filter[.service] == filter[.service] ?? $0.labels[.service]

@@ -15,7 +15,7 @@ struct FederationMetrics: Sendable {
   private var lag: [[Histogram]]
   private var lagByPhase: [[Histogram]]
   private(set) var longestLag: LongestDelays
-  private var lagCauses: LagSampler?
+  private(set) var lagCauses: LagSampler?
   /// The fault to which impact without a fault of its own is attributed; nil before the first.
   private var latestFault: RegionalFault?
   /// The durations of each kind of impact, by the region of the fault that caused it.

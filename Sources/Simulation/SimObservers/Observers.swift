@@ -138,7 +138,10 @@ public struct Observers: Sendable {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
     case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
     case .disruptionBegan(let isTemporary):
-      if clients.phases.current == .normal { addTrafficOfNormalOperation(engine) }
+      if clients.phases.current == .normal {
+        addTrafficOfNormalOperation(engine)
+        federation.lagCauses?.addSharesSoFar(as: .normal, to: &records)
+      }
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
       hubRollouts?.observer.recordDisruption()

@@ -144,6 +144,73 @@ final class PeriodTests: XCTestCase {
     XCTAssertTrue(screen.contains(/price is that in b, the median write .* before the/), screen)
   }
 
+  func testThePriceIsThatOfTheRegionThatLosesMost() throws {
+    try LongRun.require()
+    let rest = """
+      load: [{ from: everywhere, operation: call, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 6s, for: 12s, kind: linkDelay, between: [a, c], rtt: 600ms }]
+      """
+    // With the endpoints in b, the calls of c are the slowest, but those of a lose more.
+    let outcomes = try ["a", "b"].map {
+      try outcome(Self.federated.replacing("{ a: 2 }", with: "{ \($0): 2 }") + rest, name: $0)
+    }
+    let screen = try screen(outcomes[0], outcomes[1])
+    XCTAssertTrue(screen.contains("price is that in b, the median call in a takes"), screen)
+  }
+
+  func testOtherRegionsDecideAndPayIfTheWorstOnesTie() throws {
+    try LongRun.require()
+    let rest = """
+      load: [{ from: everywhere, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 6s, for: 14s, kind: slowDisk, target: a, extra: 150ms }]
+      """
+    let home = try outcome("groups: [{ name: etcd, members: { a: 3 } }]\n" + rest, name: "home")
+    let spread = try outcome(
+      Self.stretched.replacing("leader: a", with: "leader: b") + rest, name: "spread")
+    XCTAssertEqual(try winner(of: [home, spread]), "spread")
+    let screen = try screen(home, spread)
+    XCTAssertTrue(screen.contains("price is that in spread, the median write in a"), screen)
+  }
+
+  func testFastRegionsDoNotFlattenTheStripOfTheHarmedOne() throws {
+    try LongRun.require()
+    let load = "load: [{ from: everywhere, operation: call, arrivals: { fixed: 20/s } }]\n"
+    let fault = Self.slowLink.replacing("600ms", with: "70ms")
+    let screen = try screen(outcome(Self.federated + load + fault))
+    XCTAssertTrue(screen.contains(/c \| ?[.-]+=+[.-]+ up to/), screen)
+  }
+
+  func testLateWatchEventsHaveTheirCauseInTheFirstSentence() throws {
+    try LongRun.require()
+    let load = """
+      load:
+        - { from: a, arrivals: { fixed: 20/s } }
+        - { from: c, operation: watch, clients: 1, objects: any }
+
+      """
+    let table: KeyValuePairs<String, String> = [
+      Self.slowLink.replacing("600ms", with: "1800ms"): "adds to a link",
+      "faults: [{ at: 6s, for: 17s, kind: partition, isolate: c }]": "c is cut off",
+    ]
+    for (fault, cause) in table {
+      let lead = ReportSummary([try outcome(Self.stretched + load + fault)]).verdict().lead
+      XCTAssertTrue(lead.contains("watch") && lead.contains(cause), lead)
+    }
+  }
+
+  func testAFaultIsNotTheCauseOfTheLagBeforeIt() throws {
+    try LongRun.require()
+    let rest = """
+      federation: { strategy: snapshotDiff, listEvery: 3s }
+      faults: [{ at: 9s, kind: regionLoss, region: a }]
+      """
+    let run = try outcome(Self.islands + Self.writes + rest)
+    let statement = Statement(causes: MeasuredCauses(run, Scorecard(run)), provider: "")
+    let claim = statement.claims(about: .lagMedian)[0]
+    XCTAssertTrue(claim.clause.hasPrefix("before the fault"), claim.clause)
+    XCTAssertEqual(claim.reason?.cause, LagCause.listInterval.cause(in: run))
+  }
+
   func testTheLagToAClusterThatIsDownDoesNotHideThatOfTheOthers() throws {
     try LongRun.require()
     let fault = "faults: [{ at: 6s, for: 10s, kind: regionLoss, region: a }]"

@@ -89,6 +89,56 @@ final class UnfinishedWorkTests: XCTestCase {
       ["federation.syncLag, stat: max, below: 1m": .met])
   }
 
+  func testChangesThatFlowSteadilyOverASlowLinkAreNotStalled() throws {
+    try LongRun.require()
+    let design = Self.federated + "federation: { strategy: peerWatch }\n"
+    let slow = "{ at: 4s, kind: linkDelay, between: [a, b], rtt: 3s }"
+    let cut = "{ at: 13500ms, kind: partition, isolate: b }"
+    let rule = "federation.syncLag, stat: max, below: 1m"
+    for (faults, isStalled) in [(slow, false), ("\(slow), \(cut)", true)] {
+      let run = try outcome(design + "faults: [\(faults)]\n", expecting: [rule])
+      XCTAssertEqual(Judgement(run).exitCode, isStalled ? .undecided : .done, faults)
+      XCTAssertEqual(Scorecard(run).isUnended(.lagLongest), isStalled, faults)
+    }
+  }
+
+  func testAWatcherThatKeepsFallingBehindMeetsNoLimit() throws {
+    try LongRun.require()
+    let design = """
+      groups: [{ name: etcd, members: { a: 1 } }]
+      load:
+        - { from: a, arrivals: { fixed: 20/s } }
+        - { from: b, operation: watch, clients: 1, objects: any, watch: { processing: 60ms } }
+
+      """
+    let rule = "client.watch.delay, stat: max, below: 1m"
+    try check(design, [rule: .undecided])
+    try check(design.replacing("60ms", with: "40ms"), [rule: .met])
+  }
+
+  func testChangesThatWaitForTheNextListLeaveConvergenceDecided() throws {
+    try LongRun.require()
+    let fault = "faults: [{ at: 8s, for: 1s, kind: slowDisk, target: b, extra: 5ms }]\n"
+    for interval in ["1700ms", "1900ms", "3s"] {
+      let federation = "federation: { strategy: snapshotDiff, listEvery: \(interval) }\n"
+      try check(Self.federated + federation + fault, ["federation.convergence, below: 1m": .met])
+    }
+  }
+
+  func testALimitOnAllRequestsDoesNotHideTheDowntimeOfWrites() throws {
+    try LongRun.require()
+    let design = """
+      groups: [{ name: etcd, members: { a: 2, b: 1 }, leader: a }]
+      load: [{ from: b, mix: { put: 1, serializableGet: 4 }, arrivals: { fixed: 40/s } }]
+      faults: [{ at: 6s, kind: regionLoss, region: a }]
+
+      """
+    let screen = try ScreenRules.check([outcome(design, expecting: ["client.unserved, below: 1m"])])
+    XCTAssertTrue(screen.contains(/API downtime +[\d.]+ s, ongoing/), screen)
+    XCTAssertTrue(screen.contains(/downtime of all requests +none +< 60 s +ok/), screen)
+    try check(design, ["client.unserved, where: { operation: write }, below: 1m": .undecided])
+  }
+
   func testRequestsThatAreAllPendingAreAHarm() {
     var run = Outcome.made("backlog", metric: .operationsOffered, values: [100])
     for (metric, count) in [(Metric.operationsFailed, 0), (.operationsPending, 100)] {

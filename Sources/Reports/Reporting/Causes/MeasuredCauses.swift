@@ -52,10 +52,25 @@ package struct MeasuredCauses {
     {
       return Reason("because of an overload")
     }
+    // The slowest watch event waits for the same thing as the many that are late.
+    if row == .watchLongest,
+      let late = card.harms.first(where: { $0.measured?.quantity == .watch }),
+      let shared = reason(for: late)
+    {
+      return shared
+    }
+    return reason(from: allBreakdowns.first { $0.row == row }, for: row, value: value)
+  }
+
+  /// Returns the words for the main cause of another `figure` of `row` than the one that is stated.
+  func reason(for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
+    figure.value.flatMap { reason(from: breakdown(of: row, figure), for: row, value: $0) }
+  }
+
+  private func reason(from found: Breakdown?, for row: ScoreRow, value: Int64) -> Reason? {
     // A mean that is far below the tail does not show what the slowest requests wait for.
-    let isTail = figure?.statistic == .p99 && row.baseline != nil
-    guard let found = allBreakdowns.first(where: { $0.row == row }),
-      found.cause != LatencyCauses.unexplained,
+    let isTail = row.measured?.isTail == true && row.baseline != nil
+    guard let found, found.cause != LatencyCauses.unexplained,
       !isTail || found.unit != .nanoseconds || found.total >= value / 4
     else { return events.reason(for: row) }
     return Reason(found, in: outcome)
@@ -127,7 +142,9 @@ package struct MeasuredCauses {
     case .read: latency.breakdown(.read)
     case .update: latency.breakdown(.update)
     case .keepAlive: latency.breakdown(.keepAlive)
-    case .watch: latency.breakdown(.watch)
+    // Only delivered events have parts, which cannot explain a figure that pending ones make.
+    case .watch:
+      latency.breakdown(.watch).flatMap { $0.total >= (figure.value ?? 0) / 4 ? $0 : nil }
     case .lag: lag(row)
     // A federation's reads are stale for the same reason that its copies are late.
     case .staleReads: outcome.hasFederation && !row.isNormal ? lag(row) : nil
@@ -252,8 +269,11 @@ package struct MeasuredCauses {
   private func lag(_ row: ScoreRow) -> Breakdown? {
     guard Overload(ofChangesIn: outcome) == nil else { return nil }
     let transit = causeOfTransit(in: row)
+    // Results before 0.7 have the shares only for the whole run.
+    let isOfPeriod = row.isNormal && outcome.total(.lagShare, phase: .normal) > 0
+    let phase: RunPhase? = isOfPeriod ? .normal : nil
     let parts = LagCause.allCases.compactMap { kind -> Breakdown.Part? in
-      let share = outcome.total(.lagShare, filter: Labels(.kind, kind.rawValue))
+      let share = outcome.total(.lagShare, filter: Labels(.kind, kind.rawValue), phase: phase)
       guard share > 0 else { return nil }
       let cause = kind == .transit ? transit : kind.cause(in: outcome)
       return .init(cause.text, cause, share)

@@ -65,7 +65,8 @@ package struct StoryChart {
     let strips = panels.flatMap { panel in
       frame.titleLines(panel.title)
         + panel.curves.map { curve in
-          let cells = panel.heights(of: curve.series, count: plot.columns).map {
+          let cells = panel.heights(of: curve.series, count: plot.columns, on: panel.stripAxis).map
+          {
             frame.charset.verticalBar(eighths: $0.map { 1 + Int($0 * 6) } ?? 0)
           }
           let (left, right) = labels(of: curve, in: panel)
@@ -107,7 +108,8 @@ package struct StoryChart {
         AxisTick(axis.position($0), Quantity.duration.shortText($0))
       }
     let lines = curves.enumerated().map { number, curve in
-      let points = panel.heights(of: curve.series, count: 240).enumerated().map { index, height in
+      let heights = panel.heights(of: curve.series, count: 240, on: axis)
+      let points = heights.enumerated().map { index, height in
         height.map { LineChart.Point(x: Double(index) / 239, y: $0) }
       }
       let name = curve.owner.isEmpty ? curve.region : curve.owner

@@ -167,7 +167,7 @@ struct StoryPanel {
   /// Whether some curve departs from the first by more than an eighth of what the curves show.
   private var curvesDiffer: Bool {
     let healthy: Double = topic.isOutage ? 1 : 0
-    let strips = curves.map { heights(of: $0.series, count: 60).map { $0 ?? healthy } }
+    let strips = curves.map { heights(of: $0.series, count: 60, on: axis).map { $0 ?? healthy } }
     let harms = strips.map { strip in strip.reduce(0) { $0 + abs($1 - healthy) } }
     let gaps = strips.map { strip in zip(strip, strips[0]).reduce(0) { $0 + abs($1.0 - $1.1) } }
     return gaps.max() ?? 0 > (harms.max() ?? 0) / 8
@@ -176,12 +176,20 @@ struct StoryPanel {
   /// The axis of a panel of durations.
   var axis: LogAxis { LogAxis(covering: curves.flatMap(\.series.values).compactMap(\.self)) }
 
+  /// The axis for a terminal's strips, which have few levels. For the latencies of one scenario it
+  /// begins at those of the harmed region, so that faster regions do not flatten that strip.
+  var stripAxis: LogAxis {
+    guard topic == .latency, designs.count == 1 else { return axis }
+    let peak = curves.map(\.series.highest).max()
+    return LogAxis(covering: (curves[0].series.values + [peak]).compactMap(\.self))
+  }
+
   /// Returns the height of `series`, from 0 to 1, at each of `count` points of the time axis. Each
   /// point has the worst value of its time: the longest duration, or the lowest share.
-  func heights(of series: SeriesRecord, count: Int) -> [Double?] {
+  func heights(of series: SeriesRecord, count: Int, on axis: LogAxis) -> [Double?] {
     let time = TimeAxis(duration: designs.map(\.outcome).longestDuration, columns: count)
     guard topic.isOutage else {
-      return time.columnMaxima(of: series).map { [axis] in $0.map(axis.position) }
+      return time.columnMaxima(of: series).map { $0.map(axis.position) }
     }
     var failures = series
     failures.values = series.values.map { $0.map { 1_000_000 - min(max($0, 0), 1_000_000) } }

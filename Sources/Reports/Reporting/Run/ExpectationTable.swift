@@ -66,8 +66,7 @@ struct ExpectationTable {
     var (wholeRunMetric, name): (Metric?, String?) = (nil, nil)
     if case .metric(let metric, let statistic) = item.rule.subject {
       wholeRunMetric = item.rule.window == nil && item.rule.against == nil ? metric : nil
-      let downtime = [ScoreRow.callDowntime, .apiDowntime].first { card[$0]?.metric == metric }
-      name = downtime.map { String($0.title.prefix { $0 != "," }) } ?? metric.entry.title
+      name = self.name(of: metric, item.rule.filter, card)
       if wholeRunMetric != nil, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
@@ -82,6 +81,18 @@ struct ExpectationTable {
       wholeRunMetric: wholeRunMetric)
   }
 
+  /// Returns the name of the row of `card` that measures the same, or else that of `metric`.
+  private func name(of metric: Metric, _ filter: Labels, _ card: Scorecard) -> String {
+    let downtime = [ScoreRow.callDowntime, .apiDowntime].first { card[$0]?.metric == metric }
+    guard let downtime else { return metric.entry.title }
+    // The row has the worse of reads and writes, but the metric counts only while both fail.
+    let isPartial = card.showsHarm(downtime) && card[downtime]?.affectsAllRequests == false
+    if metric == .unserved, filter[.operation] == nil, isPartial {
+      return "downtime of all requests"
+    }
+    return String(downtime.title.prefix { $0 != "," })
+  }
+
   /// For each expectation that is not met, its value and where it is declared.
   var failureLines: [Line] {
     zip(outcomes.indices, judgements).flatMap { index, judgement in
@@ -92,8 +103,13 @@ struct ExpectationTable {
         let seed =
           outcomes[index].runs.count > 1 ? item.worstSeed.map { ": worst seed \($0)" } : nil
         let link = item.rule.answer == nil ? "is not" : "instead of"
-        let result =
+        var result =
           item.verdict == .failed ? "\(texts.actual) \(link) \(texts.limit)" : item.reason
+        if item.verdict == .failed, case .metric(.rolloutTime, _) = item.rule.subject,
+          outcomes[index].isOngoing(.rolloutTime, item.rule.filter)
+        {
+          result += "; an unfinished rollout counts as at least 600 s"
+        }
         return frame.wrapped(
           "\(item.verdictText.short) \(item.rule.subjectText)\(outcomes.titleSuffix(index)): "
             + "\(result) (\(source)\(seed ?? ""))", item.style)

@@ -78,6 +78,7 @@ extension Headline {
     var rows = ranking.prices.filter { !lags || $0.measured?.quantity != .staleReads }
     if lags, !outcomes[loser].sharesNothing { rows.append(.lagMedian) }
     if isDearer { rows.append(.cost) }
+    rows += ranking.localPrices
     var found = isolatedDesigns.filter(ranking.winners.contains).prefix(1).map {
       isolation(of: $0, "the price is that ")
     }
@@ -131,9 +132,10 @@ extension Headline {
     guard let own = card[row]?.value else { return nil }
     if let (figure, best, rival) = table.contrast(in: row, of: design) {
       var claim = statement.claim(about: row, figure, against: best)
-      guard row == .writeMedian, let path = AverageWrite(outcomes[design], card) else {
-        return claim
-      }
+      guard row == .writeMedian else { return claim }
+      var ofClients = card
+      ofClients[row] = figure
+      guard let path = AverageWrite(outcomes[design], ofClients) else { return claim }
       let isRivalStretched = AverageWrite(outcomes[rival], table.cards[rival])?.isStretched == true
       claim.reason = Reason(
         path.isStretched && !isRivalStretched

@@ -16,6 +16,8 @@ struct Ranking {
   /// The rows in which another design is clearly better than the winners: all that weigh against
   /// the first lead, and at least one of each period in which there are any.
   private(set) var prices: [ScoreRow] = []
+  /// For each period without such a price, a row in which some of the first winner's clients lose.
+  private(set) var localPrices: [ScoreRow] = []
   /// Whether a price is so high that a user could reasonably choose another design.
   private(set) var isTradeOff: Bool = false
 
@@ -28,9 +30,14 @@ struct Ranking {
   init(_ table: ScorecardTable) {
     precondition(table.isComparable.normal && table.isComparable.failures, "an unfair comparison")
     var remaining = Array(table.cards.indices)
+    let (weighty, losses) = (table.weightyDifferences, table.localLosses)
+    // The most serious difference can be in a row in which the worst regions tie.
+    let largestGap = weighty.first.map(table.gap) ?? 0
+    if let loss = losses.first, loss.severity > largestGap, table.best(in: loss.row).isEmpty {
+      breakTie(among: &remaining, by: losses.filter { $0.row == loss.row })
+    }
     // The designs that win the first row are told apart by the next row in which they differ.
     // Money is the price of a design, and decides only if nothing else does.
-    let weighty = table.weightyDifferences
     for row in weighty.filter({ $0 != .cost }) + weighty.filter({ $0 == .cost }) {
       let best = table.best(in: row)
       let ahead = remaining.filter(best.contains)
@@ -44,6 +51,22 @@ struct Ranking {
     guard !leads.isEmpty else { return }
     (winners, isTradeOff) = (remaining, !prices.isEmpty)
     addPricesOfPeriods(in: table)
+    for loss in losses where loss.design == winners[0] {
+      let periods = (prices + localPrices).map(\.measured?.period)
+      if !periods.contains(loss.row.measured?.period) { localPrices.append(loss.row) }
+    }
+  }
+
+  /// Decides between `designs` by their `losses` in one row. A design is beaten if another is
+  /// clearly faster for some clients, and slower for none.
+  private mutating func breakTie(among designs: inout [Int], by losses: [LocalLoss]) {
+    let oneSided = losses.filter { loss in
+      !loss.couldBeLuck && !losses.contains { $0.design == loss.rival && $0.rival == loss.design }
+    }
+    let unbeaten = designs.filter { design in !oneSided.contains { $0.design == design } }
+    guard let first = oneSided.first, !unbeaten.isEmpty else { return }
+    leads = [Lead(row: first.row, loser: first.design)]
+    designs = unbeaten
   }
 
   /// Adds the most serious row of each period that has no price yet, in which a winner is behind.

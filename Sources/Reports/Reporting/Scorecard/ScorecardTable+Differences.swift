@@ -5,7 +5,7 @@ import FedsimScorecards
 extension ScorecardTable {
   /// The most that a difference counts if no design is harmed in its row, so that a latency,
   /// however high, does not come before an outage.
-  private static let largestHarmlessGap: Double = 2
+  static let largestHarmlessGap: Double = 2
   /// The share of the most serious difference below which another one makes no trade-off.
   private static let leastTradeOff: Double = 0.1
 
@@ -38,7 +38,7 @@ extension ScorecardTable {
 
   /// Returns whether `design` leaves undone some of the work that causes the figures of `row`,
   /// while another design does it. A low figure is then no merit.
-  private func fails(theWorkOf row: ScoreRow, _ design: Int) -> Bool {
+  func fails(theWorkOf row: ScoreRow, _ design: Int) -> Bool {
     let own = cards[design]
     func isClearlyWorse(in other: ScoreRow, atLeast least: Int64) -> Bool {
       own[other].map { $0.bound ?? .max >= least } == true
@@ -136,22 +136,23 @@ extension ScorecardTable {
   }
 
   /// Returns a figure of `design` in a derived row, and that of the same clients in the best
-  /// design, which is `rival`. The clients are in its worst region, and call the service that it
-  /// slows most.
+  /// design, which is `rival`. The clients are those who lose most by `design`.
   func contrast(in row: ScoreRow, of design: Int) -> (
     own: ScoreFigure, best: ScoreFigure, rival: Int
   )? {
     let leaders = best(in: row)
-    guard let label = row.measured?.quantity.regionLabel, !leaders.contains(design),
-      let worst = cards[design][row],
+    if leaders.isEmpty || leaders.contains(design) {
+      let loss = localLosses(of: design, in: row).max { $0.severity < $1.severity }
+      return loss.map { ($0.own, $0.best, $0.rival) }
+    }
+    guard let quantity = row.measured?.quantity, let worst = cards[design][row],
       let rival = leaders.min(by: { cards[$0][row]?.value ?? 0 < cards[$1][row]?.value ?? 0 }),
       let lowest = cards[rival][row]
     else { return nil }
-    let services = cards[design].figuresByPlace(of: row).filter {
-      $0.filter[.load] != nil && $0.filter[label] == worst.filter[label]
-    }
-    if services.isEmpty, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
-    let pairs = (services.isEmpty ? [worst] : services).compactMap { figure in
+    let clients = quantity.isRequest ? clients(of: design, in: row) : [worst]
+    let isByService = clients.contains { $0.filter[.load] != nil }
+    if !isByService, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
+    let pairs = clients.compactMap { figure in
       cards[design].figure(row, at: figure.place).flatMap { own in
         cards[rival].figure(row, at: figure.place).map { (own: own, best: $0, rival: rival) }
       }

@@ -64,6 +64,9 @@ package struct Statement {
   /// not show: the longest, and those of other users or services that have another cause.
   package func claims(about row: ScoreRow) -> [Claim] {
     var first = Claim(clause: clause(about: row), reason: causes.reason(for: row))
+    if row.measured?.period == .normal, outcome.isDisturbed {
+      first.clause = "\(PeriodWords(outcome).before), \(first.clause)"
+    }
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
       first.link = link(to: main)
@@ -109,10 +112,11 @@ package struct Statement {
       (phrasing.scope.contrast, phrasing.scope.endsWithPeriod) = (contrast, outcome.isDisturbed)
       return row.declaration.clause(phrasing)
     }
-    let isOfService = figure.filter[.load] != nil
+    let isInOtherRegion = figure.filter[.region] != card.stated(row)?.filter[.region]
+    let hasOwnCause = figure.filter[.load] != nil || isInOtherRegion
     var claim = Claim(
       clause: clause(own, contrast: " against \(other)"),
-      reason: isOfService ? reason(causes.breakdown(of: row, figure)) : causes.reason(for: row),
+      reason: hasOwnCause ? causes.reason(for: row, figure) : causes.reason(for: row),
       place: figure.isEverywhere ? nil : figure.place)
     // The ratio is that of the rounded figures, so that a reader can check it.
     guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,

@@ -74,7 +74,7 @@ package struct FirstScreen {
         expectations: Array(expectations.prefix(count(.expectation))))
       // The lane of a slow fault is often too short to say how slow it is.
       let drawsFaults =
-        !chart.isEmpty && !isAboutSlowdown || !summary.objects.isEmpty && frame.draws
+        !chart.isEmpty && story?.topic.isOutage == true || !summary.objects.isEmpty && frame.draws
       let events = (!drawsFaults ? faults : []) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
       var all: [ReportBlock] = [

@@ -6,7 +6,10 @@ import FedsimText
 // The rows that the scorecard lacks: those of a scenario's own steps and loads, and of discovery.
 extension ScreenTable {
   var ownRows: [Row] {
-    let recovery: [Metric] = [.convergence, .federationResyncs, .watchResumes, .watchRelists]
+    // Convergence needs a lag within 2 s, which a federation that is always slower never has.
+    let canConverge = table.cards[0][.lagTail]?.value ?? 0 <= 2_000_000_000
+    let recovery: [Metric] =
+      (canConverge ? [.convergence] : []) + [.federationResyncs, .watchResumes, .watchRelists]
     let metrics: [Metric] = [.conflicts, .lostUpdateRatio] + (designs.count > 1 ? [] : recovery)
     let others = metrics.compactMap { worst($0.entry.title, $0) }
     return stepRows + rateRows + others + discoveryRows

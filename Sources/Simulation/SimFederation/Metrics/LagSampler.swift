@@ -206,10 +206,15 @@ public struct LagSampler: Sendable {
   /// Adds the share of the lag that each cause accounts for, and the worst overload.
   public func addMetrics(to records: inout RunRecords) {
     overload.addMetrics(cluster: "federation", to: &records)
+    addSharesSoFar(as: nil, to: &records)
+  }
+
+  /// Adds each cause's share of the lag so far as that of `phase`, or of the whole run.
+  public func addSharesSoFar(as phase: RunPhase?, to records: inout RunRecords) {
     let total = LagCause.allCases.reduce(Int128(0)) { $0 + Int128(waiting[$1] ?? 0) }
     for cause in LagCause.allCases {
       let share = waiting[cause].map { Int64(Int128($0) * 1_000_000 / total) }
-      records.add(Labels([.init(.kind, cause.rawValue)]), [.lagShare: share])
+      records.add(Labels([.init(.kind, cause.rawValue)]), [.lagShare: share], phase: phase)
     }
   }
 }
