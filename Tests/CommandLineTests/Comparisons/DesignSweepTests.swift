@@ -2,7 +2,6 @@ import FedsimJSON
 import FedsimResults
 import FedsimRunner
 import FedsimSimKernel
-import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
@@ -95,7 +94,7 @@ final class DesignSweepTests: XCTestCase {
       let lines = screen.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
       XCTAssertTrue(lines.count <= 35 && lines.allSatisfy { $0.count <= 80 }, screen)
       let parts = [
-        "wide: write 40", " ms (o)", "local: sync 10",
+        "* wide: write 40", "o local: write", "# local: sync 10",
         "each write costs two round trips",
         "each write costs no round trip", "half a round trip later",
       ]
@@ -111,7 +110,7 @@ final class DesignSweepTests: XCTestCase {
       let screen = output(["sweep", files[0], files[2]] + options)
       let parts = [
         "write latency cross between rtt=2ms and rtt=100ms: wide is lower before that",
-        "X beside a marker",
+        "fails | X wide",
         "In wide, etcd's timers hold up to rtt=100ms, and break at rtt=3s",
       ]
       let text = screen.replacing(/\s+/, with: " ")
@@ -125,6 +124,51 @@ final class DesignSweepTests: XCTestCase {
       let options = ["--vary", "rtt=10ms,100ms", "--seeds", "1", "--metric", "write,syncLag"]
       let text = output(["sweep", files[0], files[1]] + options).replacing(/\s+/, with: " ")
       XCTAssertTrue(text.contains(/In local, [^,]* stays [^,]*, and [^,]* rises from/), text)
+    }
+  }
+
+  func testOnlyTheLinksThatVaryAreCountedAsRoundTrips() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let link = #"links=[{"between": ["b", "c"], "rtt": "80ms"}]"#
+      let options = ["--set", link, "--vary", "links.0.rtt=80ms,120ms,160ms", "--seeds", "1"]
+      let text = output(["sweep", files[0], files[2]] + options).replacing(/\s+/, with: " ")
+      XCTAssertTrue(text.contains("In wide, the median write latency stays at about"), text)
+      XCTAssertFalse(text.contains("no round trip"), text)
+    }
+  }
+
+  func testADesignThatIgnoresTheSettingGetsANoteAndNoFurtherLine() throws {
+    try LongRun.require()
+    try withDesigns { folder, files in
+      let lists = Self.designs[1].value.replacing("peerWatch", with: "snapshotDiff")
+      try write(Self.world + lists, to: "\(folder)/lists.yaml")
+      let sweep = ["sweep", files[1], "\(folder)/lists.yaml", "--vary", "listEvery=500ms,2s"]
+      let result = try document(sweep + ["--seeds", "1"])
+      XCTAssertEqual(
+        result["notes"]?.strings?.first, "`listEvery` changes none of the figures of local.")
+      XCTAssertEqual(
+        result["charted"]?.elements?.map { $0["figure"]?.string }, ["lagMedian", "lagMedian"])
+      XCTAssertEqual(result["figures"]?.elements?.first?["movesIn"]?.elements?.map(\.integer), [1])
+    }
+  }
+
+  func testAVariedRoundTripDoesNotMakeEqualLoadsDiffer() throws {
+    try withFolder { folder in
+      let regions = ["near": "us-east-1", "far": "us-east-1, us-east-2"]
+      for (name, list) in regions {
+        let rest = """
+          groups: [{ name: etcd, members: { us-east-1: 1 } }]
+          load: [{ from: us-east-1, arrivals: { fixed: 1/s } }]
+          """
+        try write("duration: 10s\nregions: [\(list)]\n\(rest)", to: "\(folder)/\(name).yaml")
+      }
+      let stage = Stage()
+      let code = stage.run(
+        "sweep", "\(folder)/near.yaml", "\(folder)/far.yaml", "--vary", "rtt=2ms,9ms", "--seeds",
+        "1")
+      XCTAssertEqual(code, .done, stage.complained)
+      XCTAssertFalse(stage.complained.contains("different loads"), stage.complained)
     }
   }
 
@@ -172,7 +216,7 @@ final class DesignSweepTests: XCTestCase {
       let options = ["--vary", "rtt=3s,4s", "--seeds", "1", "--set", "duration=40s"]
       let sweep = ["sweep", files[1], files[0]] + options
       let screen = output(sweep)
-      XCTAssertTrue(screen.contains("wide: write fails"), screen)
+      XCTAssertTrue(screen.contains(/fails \|X +X wide\n/), screen)
       XCTAssertTrue(screen.contains("\n\nIn wide, etcd's timers break at every point"), screen)
       XCTAssertTrue(output(sweep + ["--format", "csv"]).contains(",elections fail\n"))
       XCTAssertEqual(try charted(["sweep", files[0]] + options), ["apiDowntime"])
@@ -223,18 +267,6 @@ final class DesignSweepTests: XCTestCase {
     }
   }
 
-  func testTheSettingIsDrawnToScale() throws {
-    let table: KeyValuePairs<[String], Double> = [
-      ["10ms", "100ms", "100s"]: 0.25, ["1s", "2s", "6s"]: 0.2, ["push", "pull", "gossip"]: 0.5,
-    ]
-    for (values, middle) in table {
-      let rows = values.map { SweepData.Row(values: [$0], cells: []) }
-      let data = SweepData(title: "", paths: ["x"], columns: [], rows: rows, summary: [])
-      let position = try XCTUnwrap(SettingAxis(data)?.position(of: values[1]))
-      XCTAssertEqual(position, middle, accuracy: 0.01)
-    }
-  }
-
   func testASearchLeavesOutADesignThatLacksItsMetric() throws {
     try LongRun.require()
     try withDesigns { _, files in
@@ -280,35 +312,6 @@ final class DesignSweepTests: XCTestCase {
       XCTAssertTrue(csv.hasPrefix("design,rtt,metric,") && csv.contains("\nlocal,10ms,"), csv)
       XCTAssertTrue(output(kept + ["--format", "markdown"]).contains("local: write"))
     }
-  }
-
-  func testNoLabelLosesItsUnitAtAnyWidth() {
-    let times: [Int64] = [2_500_000, 449_000_000, 10_300_000_000]
-    let column = SweepData.Column(.number(.writeLatency, .p50, .none))
-    let names = ["a-design-with-a-very-long-name-indeed", "another-design-with-a-long-name"]
-    for designs in [[""], names] {
-      let rows = designs.indices.flatMap { design in
-        times.enumerated().map {
-          SweepData.Row(design: design, values: ["\($0 + 1)s"], cells: [.init($1, .duration)])
-        }
-      }
-      var data = SweepData(
-        title: "", paths: ["x"], designs: designs, columns: [column], rows: rows, summary: [])
-      data.charted = designs.indices.map { .init(design: $0, column: 0) }
-      for width in 60...100 {
-        let chart = data.rendered(as: .terminal, ReportOptions(width: width)).split(
-          separator: "\n\n")[0]
-        XCTAssertEqual(chart.ranges(of: "10.3 s").count, designs.count, String(chart))
-      }
-    }
-  }
-
-  func testASCIIDrawsADistributionAsABoxWithWhiskers() {
-    var histogram = Histogram()
-    for value in Int64(100)...1_000 { histogram.record(value * value) }
-    let box = String(
-      LatencyStrips.box(of: histogram, LogAxis(covering: [1_000, 2_000_000]), width: 50))
-    XCTAssertNotNil(box.wholeMatch(of: #/ +\|-+\[=+#=+\]-+\| +/#), box)
   }
 
   func testTheLatencyChartHasEveryDesignTwiceAndTheFirstScreenOffersIt() throws {

@@ -22,7 +22,7 @@ struct CompareOptions: Sendable {
     read: SeedRange.read)
   static let metric = ValueOption<[Metric]>(
     "--metric <list>",
-    "Comma-separated metrics to show. (default: the main metrics that have data)",
+    "Comma-separated metrics to show. (default: chosen from the results)",
     words: Metric.allCases.map(\.rawValue)
   ) { text throws(BadValue) in
     try readList(text, MetricReference.readMetric)

@@ -113,7 +113,7 @@ struct SweepCommand: Subcommand {
       variations: variations, jobs: jobs, metrics: metrics, designs: try designs(in: context),
       context: context)
     let (grid, searches) = try sweep.initialGrid()
-    warnOfDifferentLoads(in: grid, context)
+    try warnOfDifferentLoads(of: sweep.designs, in: grid, context)
     if context.isShard {
       try sweep.simulateShard(grid, searches, seeds: seeds.seeds)
       return .done
@@ -173,11 +173,19 @@ struct SweepCommand: Subcommand {
     return designs
   }
 
-  private func warnOfDifferentLoads(in grid: [SweepPlanBuilder.Variant], _ context: CommandContext)
-  {
-    let firsts = sources.indices.compactMap { design in grid.first { $0.design == design } }
-    let differences = LoadMismatch.sentences(firsts.map { context.simulator.outcome($0.plan, []) })
-    guard !differences.isEmpty else { return }
-    context.warn("the scenarios have different loads:", details: differences)
+  /// Warns if the designs' loads differ both as they are written and at the first point. A varied
+  /// `rtt` replaces cloud regions with plain ones, which renames a load without changing it.
+  private func warnOfDifferentLoads(
+    of designs: [SweepPlanBuilder], in grid: [SweepPlanBuilder.Variant], _ context: CommandContext
+  ) throws(CommandFailure) {
+    func differences(between plans: [Plan]) -> [String] {
+      LoadMismatch.sentences(plans.map { context.simulator.outcome($0, []) })
+    }
+    let firsts = designs.indices.compactMap { design in grid.first { $0.design == design }?.plan }
+    let found = differences(between: firsts)
+    guard !found.isEmpty else { return }
+    let unvaried = try designs.map { design throws(CommandFailure) in try design.unvariedPlan() }
+    guard !differences(between: unvaried).isEmpty else { return }
+    context.warn("the scenarios have different loads:", details: found)
   }
 }

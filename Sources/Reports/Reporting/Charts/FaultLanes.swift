@@ -67,7 +67,7 @@ struct FaultLanes {
     let (before, after) = (span.first - 2, axis.columns - span.first - span.text.count - 2)
     let room = max(before, after, span.text.count - 4)
     if name.count > room, room >= 4 {
-      return labelPlacements(of: span, name.prefix(room - 1) + "~")
+      return labelPlacements(of: span, name.cutKeepingUnits(to: room))
     }
     return forms.filter { $0 >= 0 && $0 + $1.count <= axis.columns }.map { ($0, Array($1)) }
   }
@@ -77,6 +77,16 @@ extension String {
   /// This text with "?" for each wide character, so that each character takes exactly one terminal
   /// column.
   var singleWidth: String { String(map { $0.columns == 1 ? $0 : "?" }) }
+
+  /// Returns this text cut to `width` characters. A number that would lose digits or its unit is
+  /// left out.
+  func cutKeepingUnits(to width: Int) -> String {
+    precondition(width > 0 && count > width, "\(self) needs no cut to \(width) characters")
+    let kept = prefix(width - 1)
+    let lastWord = kept.split(separator: " ", omittingEmptySubsequences: false).last ?? ""
+    let isBroken = lastWord.first?.isNumber == true && dropFirst(kept.count).first != " "
+    return kept.dropLast(isBroken ? lastWord.count : 0) + "~"
+  }
 }
 
 extension SeedResult {

@@ -56,20 +56,28 @@ struct TerminalPlot {
     return lines(area: (0..<rows).map(canvas.spans), tickLabels: labels, ends: ends)
   }
 
-  /// Returns the rows of `area` between their labels. Each of `ends` is as near to its row as
-  /// possible, without two sharing one.
+  /// Returns the rows of `area` between their labels.
   func lines(area: [[Span]], tickLabels: [String?], ends: [EndLabel]) -> [Line] {
     precondition(area.count == tickLabels.count, "each row needs a label or nil")
     var lines = zip(area, tickLabels).map { cells, label in
       Line(leftMargin(label ?? "", isTick: label != nil).spans + cells)
     }
-    var next = 0
-    for (rank, end) in ends.sorted(by: { $0.height > $1.height }).prefix(area.count).enumerated() {
-      let row = max(next, min(end.row, area.count - ends.count + rank))
-      lines[row].append(" " + end.text.text, end.text.style)
-      next = row + 1
+    for (index, row) in Self.rows(of: ends, among: area.count) {
+      lines[row].append(" " + ends[index].text.text, ends[index].text.style)
     }
     return lines
+  }
+
+  /// Returns the row, of `count`, for the index of each of `ends` that fits. Each is as near to its
+  /// own row as possible, without two sharing one.
+  static func rows(of ends: [EndLabel], among count: Int) -> [(index: Int, row: Int)] {
+    let fromTop = ends.indices.sorted { ends[$0].height > ends[$1].height }.prefix(count)
+    var placed: [(index: Int, row: Int)] = []
+    for (rank, index) in fromTop.enumerated() {
+      let firstFree = placed.last.map { $0.row + 1 } ?? 0
+      placed.append((index, max(firstFree, min(ends[index].row, count - ends.count + rank))))
+    }
+    return placed
   }
 
   /// Returns one row of `cells` with a label on each side.

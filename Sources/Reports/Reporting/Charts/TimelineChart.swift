@@ -44,7 +44,7 @@ struct TimelineChart {
     let below =
       lanes.flatMap { lane in
         lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
-      } + plot.xAxisLines(time.ticks) + legend(of: lanes)
+      } + plot.xAxisLines(time.ticks) + legend(of: lanes, on: time)
     let height = frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
@@ -210,7 +210,7 @@ struct TimelineChart {
     }.joined()
   }
 
-  private func legend(of lanes: [RowBelowPlot]) -> [Line] {
+  private func legend(of lanes: [RowBelowPlot], on time: TimeAxis) -> [Line] {
     let rate = Quantity.rate.shortText(fullScaleRate)
     let isForUsers = metric == .callLatency && outcomes.allSatisfy { $0.hasData(.readyCapacity) }
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
@@ -221,7 +221,8 @@ struct TimelineChart {
     } else if titles.contains(Self.failureTitle) {
       items.append("A full bar is 100% failed or down.")
     }
-    if titles.contains(Self.leaderTitle) { items.append("? marks no leader.") }
+    let leaders = lanes.filter { $0.left == Self.leaderTitle }.flatMap { $0.cells(time) }
+    if leaders.contains(where: { $0.contains("?") }) { items.append("? marks no leader.") }
     return folded(items, to: frame.options.width, gap: 1)
   }
 

@@ -44,6 +44,7 @@ extension SweepData.Column {
       id: id, title: title, noun: figure["name"]?.string ?? title, phrase: title,
       quantity: Metric.Unit(rawValue: unit).map(Quantity.init) ?? .byteRate,
       row: ScoreRow.allCases.first { $0.rawValue == id })
+    movesIn = figure["movesIn"]?.elements?.compactMap { $0.integer.flatMap(Int.init(exactly:)) }
   }
 
   /// Reads an entry of a point's "numbers".

@@ -31,9 +31,13 @@ struct SettingAxis {
     return (scaled(size) - start) / (end - start)
   }
 
-  /// A tick for each value. The two ends come first, because their labels take precedence.
+  /// A tick for each value. Earlier labels take precedence, so the two ends come first, and then
+  /// the values with the fewest digits.
   var ticks: [AxisTick] {
-    let ordered = [values[0], values[values.count - 1]] + values.dropFirst().dropLast()
+    let inner = values.dropFirst().dropLast().sorted {
+      $0.count(where: \.isNumber) < $1.count(where: \.isNumber)
+    }
+    let ordered = [values[0], values[values.count - 1]] + inner
     return ordered.compactMap { value in
       position(of: value).map { AxisTick($0, ParsedQuantity(value)?.text ?? value) }
     }

@@ -137,8 +137,9 @@ extension SweepData {
     let room = Double((xAxis.values.map(\.columns).max() ?? 1) + 3) / 28
     var ticks = Array(xAxis.ticks.prefix(2))
     for tick in xAxis.ticks where ticks.allSatisfy({ abs($0.position - tick.position) >= room }) {
-      ticks.insert(tick, at: ticks.count - 1)
+      ticks.append(tick)
     }
+    ticks.sort { $0.position < $1.position }
     let chart = LineChart(
       title: subjectOfChart.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
       yTicks: axis.ticks(height: 280), curves: drawn,

@@ -1,3 +1,4 @@
+import FedsimScorecards
 import FedsimText
 
 // The chart, the table and the sentences of a sweep.
@@ -29,9 +30,11 @@ extension SweepData: Reportable {
     return Report(cover: { cover }, sections: sections)
   }
 
+  private var titleOfFigures: String { "\(subjectOfChart), by \(paths.listed)" }
+
   /// Returns lines for several designs or figures, and else a bar for each point.
   private func picture(in frame: ReportFrame, height: Int) -> [Line] {
-    guard frame.draws else { return [] }
+    guard frame.draws else { return charted.isEmpty ? [] : frame.titleLines(titleOfFigures) }
     guard charted.count > 1, let chart = SweepLineChart(self, frame) else { return bars(in: frame) }
     let rows = height - chart.linesBesidePlot
     return chart.lines(rows: min(max(rows, Self.chartRows.lowerBound), Self.chartRows.upperBound))
@@ -56,8 +59,7 @@ extension SweepData: Reportable {
     // On a linear scale, a much larger value would make the other bars invisible.
     let isWide = values.count { $0 < range.upperBound / 50 } * 2 > bars.count
     let axis = isWide ? LogAxis(covering: [range.lowerBound, range.upperBound]) : nil
-    let title = "\(subjectOfChart), by \(paths.listed)\(isWide ? " (log scale)" : "")"
-    return frame.titleLines(title)
+    return frame.titleLines(titleOfFigures + (isWide ? " (log scale)" : ""))
       + zip(bars, texts).map { bar, text in
         let value = max(0, bar.cell.value ?? 0)
         let share = axis?.position(value) ?? Double(value) / Double(range.upperBound)
@@ -100,6 +102,14 @@ extension SweepData: Reportable {
     return table(Array(all.prefix(count)), frame)
   }
 
+  /// Returns whether `column` is the same statistic in the same period as the chart's first line.
+  private func sharesTitleOfChart(_ column: Column) -> Bool {
+    guard let own = column.row?.measured, let first = charted.first.map({ columns[$0.column] }),
+      let line = first.row?.measured
+    else { return false }
+    return (own.period, own.isTail, column.quantity) == (line.period, line.isTail, first.quantity)
+  }
+
   /// Returns a table with a row for each combination of values, and a column for each of `figures`.
   private func table(_ figures: [Figure], _ frame: ReportFrame) -> ReportTable {
     var table = ReportTable()
@@ -120,7 +130,8 @@ extension SweepData: Reportable {
     }
     for (index, figure) in figures.enumerated() {
       let (column, isLine) = (columns[figure.column], isBelowLines && charted.contains(figure))
-      let title = withDesign(figure.design, isLine ? column.noun : column.title)
+      let isBrief = isLine || isBelowLines && sharesTitleOfChart(column)
+      let title = withDesign(figure.design, isBrief ? column.noun : column.title)
       let texts = combinations.map { values -> String in
         let row = points[values]?.first { $0.design == figure.design }
         let text = row?.cells[figure.column].text ?? "-"

@@ -18,6 +18,9 @@ struct SweepData {
     /// The metric over all regions and the whole run; nil if the figure is not one of its
     /// statistics.
     var measure: Measure?
+    /// The indexes of the designs in which a row of the scorecard moves by more than noise; nil for
+    /// a metric.
+    var movesIn: [Int]?
   }
 
   struct Cell {
@@ -49,8 +52,10 @@ struct SweepData {
     let figure: Figure
     /// The assignment of the varied setting that is not on the x axis; nil if there is none.
     let condition: String?
+    /// The design and the condition, as far as other curves have different ones.
+    var owner: String = ""
     /// The name among the other curves; empty for the only one.
-    let name: String
+    var name: String = ""
     /// Its points, from left to right.
     let rows: [Row]
 
@@ -127,16 +132,25 @@ struct SweepData {
         let parts = [
           designs.count > 1 ? designs[figure.design] : nil,
           setting.map { shortPaths[1 - x] + $0.dropFirst(paths[1 - x].count) },
-          namesColumn ? columns[figure.column].noun : nil,
-        ]
+        ].compactMap(\.self)
+        let noun = namesColumn ? [columns[figure.column].noun] : []
         let points = order.flatMap { value in
           own.filter { condition(of: $0) == setting && $0.values[x] == value }
         }
         return Curve(
-          figure: figure, condition: setting,
-          name: parts.compactMap(\.self).joined(separator: ": "),
-          rows: points)
+          figure: figure, condition: setting, owner: parts.joined(separator: ": "),
+          name: (parts + noun).joined(separator: ": "), rows: points)
       }
+    }
+  }
+
+  /// The curves in groups of one design under one value of a second setting.
+  var curvesByDesign: [[Curve]] {
+    curves.reduce(into: []) { groups, curve in
+      let known = groups.firstIndex {
+        $0[0].figure.design == curve.figure.design && $0[0].condition == curve.condition
+      }
+      if let known { groups[known].append(curve) } else { groups.append([curve]) }
     }
   }
 
@@ -152,9 +166,11 @@ struct SweepData {
     )
   }
 
-  /// Returns whether the figure in `column` clearly differs between some of `rows`.
+  /// Returns whether the figure in `column` clearly differs between some of `rows` of one design.
   func moves(_ column: Int, in rows: [Row]) -> Bool {
-    guard let span = rows.compactMap({ $0.cells[column].value }).range else { return false }
+    guard let span = rows.compactMap({ $0.cells[column].value }).range,
+      columns[column].movesIn?.contains(rows[0].design) != false
+    else { return false }
     return columns[column].exceeds(span.upperBound, span.lowerBound)
   }
 

@@ -24,13 +24,21 @@ struct SweepFigures {
     let isOverridden = requested.count > (report.rule == nil ? 0 : 1)
     guard measures.isEmpty else {
       charted = report.designs.indices.map { SweepData.Figure(design: $0, column: 0) }
-      scoreRows = isOverridden ? [] : moving
+      scoreRows = isOverridden ? [] : moving.filter { !repeatsMeasure($0) }
       return
     }
     let lines = chartedRows(among: moving)
     scoreRows = (lines.map(\.row) + moving).distinct
     charted = lines.sorted { $0.design < $1.design }.compactMap { design, row in
       scoreRows.firstIndex(of: row).map { SweepData.Figure(design: design, column: $0) }
+    }
+  }
+
+  /// Returns whether `row` has the same statistic of the same metric as one of the `measures`. Only
+  /// their regions and periods would tell the two columns apart.
+  private func repeatsMeasure(_ row: ScoreRow) -> Bool {
+    cards.compactMap { $0[row] }.contains { figure in
+      measures.contains { $0.metric == figure.metric && $0.statistic == figure.statistic }
     }
   }
 
@@ -94,13 +102,16 @@ struct SweepFigures {
     return zip(candidates, changes).filter { $1 > 0.25 }.sorted { $0.1 > $1.1 }.map(\.0)
   }
 
-  /// Returns the lines of the chart: each design's figure in the most important row. Beside a usual
-  /// latency or lag stands the other of the two, because a federation trades one for the other.
+  /// Returns the lines of the chart: each design's figure in the most important row. A federation
+  /// trades latency for lag, so it has both if distance varies or if a design has no lag.
   private func chartedRows(among moving: [ScoreRow]) -> [(design: Int, row: ScoreRow)] {
     let whole = table(Array(cards.indices))
     let fallback = whole.harms.first ?? whole.latencies.first ?? .lagMedian
     let main = moving.first ?? fallback
-    let showsTrade = main.isUsualDelay && (report.designs.count > 1 || variesDistance)
+    let isMixed = report.designs.indices.contains {
+      !table(indexes(of: $0)).hasFigure(in: .lagMedian)
+    }
+    let showsTrade = main.isUsualDelay && (isMixed || variesDistance)
     let lines = report.designs.indices.flatMap { design -> [(design: Int, row: ScoreRow)] in
       let own = table(indexes(of: design))
       var rows = [own.hasFigure(in: main) ? main : own.substitute(for: main, among: whole)]
@@ -120,7 +131,10 @@ struct SweepFigures {
     measures.map(SweepData.Column.init)
       + scoreRows.map { row in
         let source = cards.lazy.compactMap { $0[row] }.first
-        return SweepData.Column(row, title: row.title(namingPeriodsOf: disturbed), source: source)
+        let title = row.title(namingPeriodsOf: disturbed)
+        var column = SweepData.Column(row, title: title, source: source)
+        column.movesIn = report.designs.indices.filter { table(indexes(of: $0)).differs(in: row) }
+        return column
       }
   }
 
@@ -203,14 +217,19 @@ extension ScorecardTable {
     return gap(in: row) * (bounds.range?.relativeWidth ?? 0)
   }
 
-  /// Returns whether some scorecard is clearly worse in `row` than another, and no other row says
-  /// the same. The scorecards are of one design with the same seeds.
-  fileprivate func moves(_ row: ScoreRow) -> Bool {
+  /// Returns whether some scorecard is clearly worse in `row` than another. The scorecards are of
+  /// one design with the same seeds.
+  fileprivate func differs(in row: ScoreRow) -> Bool {
     let figures = cards.compactMap { $0[row] }
     guard let low = figures.min(by: { $0.bound ?? .max < $1.bound ?? .max }),
-      let high = figures.reduce(nil, ScoreFigure.worse), !row.has(.unranked), !isReplaced(row),
-      row.isClearlyWorse(figure: high, than: low, isConfirmed: true)
+      let high = figures.reduce(nil, ScoreFigure.worse)
     else { return false }
+    return row.isClearlyWorse(figure: high, than: low, isConfirmed: true)
+  }
+
+  /// Returns whether the scorecards differ in `row`, and no other row says the same.
+  fileprivate func moves(_ row: ScoreRow) -> Bool {
+    guard differs(in: row), !row.has(.unranked), !isReplaced(row) else { return false }
     guard row.baseline != nil || row.has(.shownIfHarmed) else { return true }
     return cards.contains { $0.showsHarm(row) && !$0.isCoveredByLongestDelay(row) }
   }

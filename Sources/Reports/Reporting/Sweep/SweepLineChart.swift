@@ -1,7 +1,8 @@
 import FedsimText
 
 /// The lines of a sweep on a terminal. Each has a marker of its own, at every measured point and
-/// after its name, so that it can be followed without colors.
+/// before its name, so that it can be followed without colors. A row above the plot marks the
+/// points at which a design fails.
 struct SweepLineChart {
   private let data: SweepData
   private let frame: ReportFrame
@@ -11,7 +12,7 @@ struct SweepLineChart {
 
   /// Fails if there is nothing to draw, or if there are more curves than markers.
   init?(_ data: SweepData, _ frame: ReportFrame) {
-    curves = data.curves.filter { $0.hasValue || $0.rows.contains { !$0.failure.isEmpty } }
+    curves = data.curves.filter(\.hasValue)
     guard let axis = data.valueAxis, let xAxis = SettingAxis(data),
       curves.count <= Self.markers(frame).count
     else { return nil }
@@ -36,54 +37,85 @@ struct SweepLineChart {
     return frame.titleLines("\(data.subjectOfChart), by \(data.paths[data.xSetting])\(scales)")
   }
 
-  private var legend: [Line] {
-    let hasFailure = curves.contains { $0.rows.contains { !$0.failure.isEmpty } }
-    return hasFailure
-      ? frame.wrapped("An X beside a marker or a figure means that its design fails there.") : []
+  /// One curve of each design that fails somewhere, for each value of a second setting.
+  private var failing: [SweepData.Curve] {
+    data.curvesByDesign.map { $0[0] }.filter { $0.rows.contains { !$0.failure.isEmpty } }
   }
 
-  /// The number of lines for the title, the x axis and the legend.
-  var linesBesidePlot: Int { titleLines.count + 2 + legend.count }
+  /// The number of lines for the title, the failures and the x axis.
+  var linesBesidePlot: Int { titleLines.count + failing.count + 2 }
+
+  /// The most columns for a name on the right. A marker and two gaps come before it.
+  private var nameWidth: Int { frame.options.width / 2 - 5 }
 
   /// Returns the chart with a plot of `rows` lines, or of two for each curve if that is more.
   func lines(rows: Int) -> [Line] {
     let rows = max(rows, 2 * curves.count)
-    let names = curves.indices.map(endLabel)
+    let names = curves.indices.map { markerLabel(of: $0) + endLabel(of: $0) }
+    let owners = failing.map { $0.owner.cut(to: nameWidth) }
     let yTicks = axis.ticks(height: 20 * (rows - 1))
-    let plot = TerminalPlot(frame, left: yTicks.map(\.label), right: names, rightShare: 2)
+    let plot = TerminalPlot(frame, left: yTicks.map(\.label), right: names + owners, rightShare: 2)
     var grid = Grid(columns: plot.columns, rows: rows)
     for index in curves.indices.reversed() { drawLine(of: index, on: &grid) }
     for index in curves.indices { drawMarkers(of: index, on: &grid) }
     var labels = [String?](repeating: nil, count: rows)
     for tick in yTicks.reversed() { labels[grid.row(at: tick.position)] = tick.label }
-    let ends = curves.indices.map { index in
-      let height = points(of: index).last { $0.y != nil || $0.fails }?.y ?? 1
-      return TerminalPlot.EndLabel(
-        text: Span(names[index], style(of: index)), height: height, row: grid.row(at: height))
+    let failures = zip(failing, owners).map { curve, owner in
+      plot.labeledRow("fails", failureMarks(of: curve, on: grid), owner, style: .bad)
     }
-    return titleLines + plot.lines(area: grid.cells, tickLabels: labels, ends: ends)
-      + plot.xAxisLines(xAxis.ticks) + legend
+    return titleLines + failures
+      + plot.lines(area: grid.cells, tickLabels: labels, ends: endLabels(beside: grid))
+      + plot.xAxisLines(xAxis.ticks)
   }
 
   private func style(of curve: Int) -> Style {
     .series(data.designs.count > 1 ? curves[curve].figure.design : curve)
   }
 
-  /// Returns the name, the last value and the marker of a curve. Only the name can be cut.
+  private func marker(of curve: Int) -> Span {
+    Span(String(Self.markers(frame)[curve]), style(of: curve))
+  }
+
+  private func markerLabel(of curve: Int) -> String { "(\(marker(of: curve).text)) " }
+
+  /// Returns the name of a curve, and its figure at the right end if it has one. Only the name can
+  /// be cut.
   private func endLabel(of index: Int) -> String {
     let curve = curves[index]
-    var value = curve.rows.last?.cells[curve.figure.column].text ?? "-"
-    if value == "-", curve.rows.last?.failure.isEmpty == false { value = "fails" }
-    let room = frame.options.width / 2 - value.columns - 6
-    return "\(curve.name.cut(to: room)) \(value) (\(Self.markers(frame)[index]))"
+    let last = curve.rows.last?.cells[curve.figure.column]
+    let figure = last.flatMap { $0.value == nil ? nil : " \($0.text)" } ?? ""
+    return curve.name.cut(to: nameWidth - figure.columns) + figure
+  }
+
+  /// Returns the label of each curve. It begins with the curve's marker, unless that is already the
+  /// last cell of its row.
+  private func endLabels(beside grid: Grid) -> [TerminalPlot.EndLabel] {
+    var ends = curves.indices.map { index in
+      let height = points(of: index).compactMap(\.y).last ?? 1
+      return TerminalPlot.EndLabel(
+        text: Span(endLabel(of: index), style(of: index)), height: height, row: grid.row(at: height)
+      )
+    }
+    for (index, row) in TerminalPlot.rows(of: ends, among: grid.cells.count)
+    where grid.cells[row].last?.text != marker(of: index).text {
+      ends[index].text = Span(markerLabel(of: index) + endLabel(of: index), style(of: index))
+    }
+    return ends
+  }
+
+  /// Returns a row with an X at each point at which the design of `curve` fails.
+  private func failureMarks(of curve: SweepData.Curve, on grid: Grid) -> String {
+    let values = curve.rows.filter { !$0.failure.isEmpty }.map { $0.values[data.xSetting] }
+    let columns = values.compactMap(xAxis.position).map(grid.column)
+    return String(grid.cells[0].indices.map { columns.contains($0) ? "X" : " " })
   }
 
   /// Returns the positions of a curve's points. The height is nil where there is no value.
-  private func points(of index: Int) -> [(x: Double, y: Double?, fails: Bool)] {
+  private func points(of index: Int) -> [(x: Double, y: Double?)] {
     let (curve, setting) = (curves[index], data.xSetting)
     return curve.rows.compactMap { row in
       xAxis.position(of: row.values[setting]).map {
-        ($0, row.cells[curve.figure.column].value.map(axis.position), !row.failure.isEmpty)
+        ($0, row.cells[curve.figure.column].value.map(axis.position))
       }
     }
   }
@@ -101,13 +133,9 @@ struct SweepLineChart {
     }
   }
 
-  /// Draws a curve's markers. A failure without a value is at the top.
   private func drawMarkers(of index: Int, on grid: inout Grid) {
-    for point in points(of: index) where point.y != nil || point.fails {
-      let glyphs = [Self.markers(frame)[index]] + (point.fails ? ["X"] : [])
-      for glyph in glyphs {
-        grid.mark(Span(String(glyph), style(of: index)), x: point.x, height: point.y ?? 1)
-      }
+    for case (let x, let height?) in points(of: index) {
+      grid.mark(marker(of: index), x: x, height: height)
     }
   }
 }

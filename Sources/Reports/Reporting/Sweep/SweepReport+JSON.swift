@@ -43,12 +43,15 @@ extension SweepReport {
   /// The fields that describe the designs, and the figures of the chart and the table.
   private static var figureFields: [JSONField<Document>] {
     let designs = JSONCodec<[String]>.list(.string).described("The short names of the scenarios.")
+    let movesIn = JSONCodec<[Int64]?>.nullable(.list(.integer)).described(
+      "The indexes of the designs in which a scorecard's row clearly moves; null for a metric.")
     let column: [JSONField<SweepData.Column>] = [
       .computed("id", .string.described("A scorecard's row, or a metric and its statistic.")) {
         $0.id
       },
       .computed("title", .string) { $0.title }, .computed("name", .string) { $0.noun },
       .computed("unit", .string) { $0.quantity.unitName },
+      .computed("movesIn", movesIn) { $0.movesIn?.map(Int64.init) },
     ]
     let line: [JSONField<(design: String, figure: String)>] = [
       .computed("design", .string) { $0.design }, .computed("figure", .string) { $0.figure },

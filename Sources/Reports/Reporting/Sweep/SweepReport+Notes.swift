@@ -4,8 +4,8 @@ import FedsimText
 // The sentences after a sweep's verdict, on what a reader needs in order to trust its figures.
 extension SweepReport {
   /// `measures` are those of the columns that are not rows of the scorecard.
-  func notes(on measures: [Measure]) -> [String] {
-    var notes = flatLines + overloads
+  func notes(on measures: [Measure], in rows: [SweepData.Row]) -> [String] {
+    var notes = designs.indices.flatMap { flatLineNotes(of: $0, in: rows) } + overloads
     if measures.contains(where: { $0.statistic != .value }),
       points.contains(where: { ClientExperience(outcome: $0.outcome).users.count > 1 })
     {
@@ -32,10 +32,19 @@ extension SweepReport {
       + (designs.count > 1 ? " in \(shortNames[point.design])" : "")
   }
 
-  private var flatLines: [String] {
-    zip(designs, shortNames).flatMap { design, name in
-      design.lackedPaths.map { "`\($0)` does not apply to \(name), so its figures are flat." }
+  /// Returns the notes on the settings that one of several designs lacks, or accepts without
+  /// effect.
+  private func flatLineNotes(of design: Int, in rows: [SweepData.Row]) -> [String] {
+    let (name, lacked) = (shortNames[design], designs[design].lackedPaths)
+    guard lacked.isEmpty else {
+      return lacked.map { "`\($0)` does not apply to \(name), so its figures are flat." }
     }
+    let working = rows.filter { $0.design == design && $0.failure.isEmpty }
+    let figures = working.map { $0.cells.map(\.value) }
+    let isUnchanged =
+      figures.count == rows.count { $0.design == design } && figures.distinct.count == 1
+    guard designs.count > 1, paths.count == 1, figures.count > 1, isUnchanged else { return [] }
+    return ["`\(paths[0])` changes none of the figures of \(name)."]
   }
 
   /// Each bottleneck, at the first point that it overloads. One limit can hide the next.

@@ -71,7 +71,7 @@ package struct SweepReport: Exportable, Sendable {
       data.limit = rule.limit
     }
     let verdict = SweepVerdict(data: data, points: points, cards: figures.cards).sentences
-    data.notes = (answer.isEmpty ? [] : verdict) + notes(on: figures.measures)
+    data.notes = (answer.isEmpty ? [] : verdict) + notes(on: figures.measures, in: data.rows)
     if answer.isEmpty { data.summary = verdict }
     data.footer = points.map(\.outcome).pageFooter
     return data

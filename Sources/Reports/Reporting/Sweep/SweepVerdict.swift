@@ -17,12 +17,7 @@ struct SweepVerdict {
     let curves = data.curves
     guard !curves.isEmpty else { return ["Nothing was measured."] }
     // The curves of one design, under one value of a second setting, share a sentence.
-    let groups = curves.reduce(into: [[Curve]]()) { groups, curve in
-      let known = groups.firstIndex {
-        $0[0].figure.design == curve.figure.design && $0[0].condition == curve.condition
-      }
-      if let known { groups[known].append(curve) } else { groups.append([curve]) }
-    }
+    let groups = data.curvesByDesign
     guard groups.count <= 4 else { return data.charted.map(extremes) }
     // A design that never works comes first, and has a trend only if it has figures.
     let broken = groups.filter { $0[0].alwaysFails }
@@ -72,15 +67,17 @@ struct SweepVerdict {
   // MARK: Growth
 
   /// Returns a design's most important figure that moves, if all of its charted `curves` are flat.
-  /// The design would otherwise seem immune to the setting.
+  /// The design would otherwise seem immune to the setting. No user notices traffic.
   private func otherMovingCurve(beside curves: [Curve]) -> Curve? {
     let own = curves[0]
     func moves(_ column: Int) -> Bool { data.moves(column, in: own.rows) }
     guard !curves.contains(where: { moves($0.figure.column) }),
-      let column = data.columns.indices.first(where: moves)
+      let column = data.columns.indices.first(where: {
+        data.columns[$0].row != .traffic && moves($0)
+      })
     else { return nil }
     let figure = SweepData.Figure(design: own.figure.design, column: column)
-    return Curve(figure: figure, condition: own.condition, name: "", rows: own.rows)
+    return Curve(figure: figure, condition: own.condition, rows: own.rows)
   }
 
   private func growth(of curve: Curve) -> String {
@@ -149,7 +146,7 @@ struct SweepVerdict {
       $0.design == figure.design && $0.cells[figure.column].value != nil
     }
     let clause = range(of: rows, figure.column) { settingAssignments(data.paths, $0.values).listed }
-    return sentence(about: Curve(figure: figure, condition: nil, name: "", rows: rows), clause)
+    return sentence(about: Curve(figure: figure, condition: nil, rows: rows), clause)
   }
 
   /// Returns the round trip at each of `rows` of the link that changes most; nil if none changes.
@@ -160,6 +157,16 @@ struct SweepVerdict {
       let link = first.indices.max(by: { abs(last[$0] - first[$0]) < abs(last[$1] - first[$1]) })
     else { return nil }
     return matrices.map { Double($0[link]) }
+  }
+
+  /// Returns whether every link between two regions has another round trip at the last of `rows`
+  /// than at the first.
+  private func changesEveryLink(_ rows: [Row]) -> Bool {
+    let matrices = rows.map { points[index(of: $0)].outcome.roundTrips }
+    guard let first = matrices.first, let last = matrices.last else { return false }
+    return zip(first, last).enumerated().allSatisfy { from, trips in
+      zip(trips.0, trips.1).enumerated().allSatisfy { to, trip in to == from || trip.0 != trip.1 }
+    }
   }
 
   /// Returns the clause that gives a usual latency or lag in round trips; nil unless those vary and
@@ -176,10 +183,11 @@ struct SweepVerdict {
     let isStraight = zip(trips, times).allSatisfy { trip, time in
       abs(times[0] + slope * (trip - trips[0]) - time) <= tolerance
     }
-    guard isStraight, slope > -0.15 else { return nil }
+    let isAllOfIt = slope * trips[last] > 0.75 * times[last]
+    // The slope does not count the trips over links that keep their length.
+    guard isStraight, slope > -0.15, isAllOfIt || changesEveryLink(rows) else { return nil }
     let count = Self.words(forRoundTrips: slope)
     guard measured.quantity.isRequest else {
-      let isAllOfIt = slope * trips[last] > 0.75 * times[last]
       return measured.quantity == .lag && isAllOfIt
         ? "other regions see a change \(count) later" : "\(subject(of: column)) includes \(count)"
     }
@@ -268,7 +276,9 @@ struct SweepVerdict {
 
   /// Returns the clause on a stretched cluster that withstands all round trips of the sweep.
   private func outlook(of curve: Curve) -> String? {
-    guard roundTrips(at: curve.rows) != nil, let last = curve.rows.last else { return nil }
+    guard roundTrips(at: curve.rows) != nil, changesEveryLink(curve.rows),
+      let last = curve.rows.last
+    else { return nil }
     let point = index(of: last)
     guard AverageWrite(points[point].outcome, cards[point])?.isStretched == true else { return nil }
     return "etcd's elections still settle at \(place(last))"
