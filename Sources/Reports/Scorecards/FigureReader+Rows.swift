@@ -47,6 +47,8 @@ extension FigureReader {
     worstRegion(of: .catchUp) { filter in
       var figure = worstSeed(.catchUp, filter)
       figure?.markUnfinished(by: outcome.runs.map { $0.unfinished(.catchUp, filter) })
+      // Usually only one region has such a member, and it still needs its name.
+      figure?.region = outcome.regions.count > 1 && region == nil ? filter[.region] : nil
       return figure
     }
   }
@@ -58,7 +60,7 @@ extension FigureReader {
         return share(failed, of: Int128(failed) + Int128(run.number(.callsSucceeded, filter) ?? 0))
       }
     }
-    card[.callDowntime] = longest(.callDowntime)
+    card[.callDowntime] = downtime(in: .callDowntime, beside: card)
     card.callOutages = callOutages
     card[.callsFailedInOutage] = shareOfFailedCalls(in: card.callOutages)
     card[.leasesLost] = total(.leasesLost)
@@ -71,8 +73,7 @@ extension FigureReader {
       ? total(.deployPartlyBlocked)
       : withoutLostClusters(.deployPartlyBlocked, parts: .deployPartlyBlockedBy)
     guard !isKubernetes else {
-      card[.apiDowntime] = worstRegion(of: .apiDowntime) { apiDowntime($0, without: lost) }
-      markSimultaneous(&card[.apiDowntime])
+      card[.apiDowntime] = downtime(in: .apiDowntime, beside: card)
       card[.requestsFailedInFault] = failedShare(
         .apiFailed, of: .apiCommands, in: .fault, without: lost)
       card[.requestsFailed] = failedShare(.apiFailed, of: .apiCommands, in: nil, without: lost)
@@ -95,44 +96,7 @@ extension FigureReader {
       card[.requestsFailedInFault] = failedShare(
         .operationsFailed, of: .operationsOffered, in: .fault)
     }
-    // Calls count as reads in this downtime, but have a row of their own.
-    let hasReads =
-      card[.callsFailed] == nil
-      || Metric.readLatencies.contains { $0 != .callLatency && outcome.hasData($0) }
-    let byOperation = ["write", hasReads ? "read" : nil].map {
-      $0.flatMap { longest(.unserved, Labels([.init(.operation, $0)])) }
-    }
-    let any = card[.callsFailed] == nil ? longest(.unserved) : nil
-    // Results of the first release have only the longest gap.
-    card[.apiDowntime] =
-      (byOperation + [any]).reduce(nil, ScoreFigure.worse)
-      ?? (outcome.hasData(.unserved) ? nil : longest(.outage))
-    let isShared = byOperation.allSatisfy {
-      $0?.value ?? 0 > (card[.apiDowntime]?.value ?? 0) / 10 * 9
-        && ($0?.isEverywhere == true || card[.apiDowntime]?.isEverywhere == false)
-    }
-    card[.apiDowntime]?.affectsAllRequests = isShared
-    markSimultaneous(&card[.apiDowntime])
-  }
-
-  func countRegionsWithDowntime(into card: inout Scorecard) {
-    guard let metric = (card[.callDowntime] ?? card[.apiDowntime])?.metric else { return }
-    let regions = outcome.labelValues(.region, of: metric).map { Labels([.init(.region, $0)]) }
-    guard regions.count > 1 else { return }
-    let lost = card.lostClusters
-    func count(_ source: Metric, _ filter: Labels) -> ScoreFigure? {
-      computed(metric) { run in
-        Int64(
-          regions.count { region in
-            run.records(of: source).contains {
-              $0.labels.matches(region) && $0.labels.matches(filter) && $0.value.scalar ?? 0 > 0
-                && !lost.contains($0.labels[.cluster] ?? "")
-            }
-          })
-      }
-    }
-    card[.regionsDown] = count(metric, .none)
-    card[.regionsNotRecovered] = count(.unrecovered, Labels.none.with(kind: metric.rawValue))
+    card[.apiDowntime] = downtime(in: .apiDowntime, beside: card)
   }
 
   func readRollouts(into card: inout Scorecard) {

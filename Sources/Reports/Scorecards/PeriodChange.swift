@@ -92,7 +92,7 @@ extension Scorecard {
     )
   }
 
-  /// Returns the figure of a derived row for the clients that `place` names exactly.
+  /// Returns the figure of `row` for the clients that `place` names exactly.
   package func figure(_ row: ScoreRow, at place: Labels) -> ScoreFigure? {
     figuresByPlace(of: row).filter { $0.place == place }.reduce(nil, ScoreFigure.worse)
   }

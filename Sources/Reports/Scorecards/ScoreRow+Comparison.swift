@@ -2,7 +2,7 @@
 // all decide by it.
 extension ScoreRow {
   /// The most that the random phases of timers are assumed to add to a time, in nanoseconds.
-  private static let longestChance: Int64 = 5_000_000_000
+  package static let longestChance: Int64 = 5_000_000_000
 
   /// Returns the difference from `value` that is too small to matter: a tenth, and at least 1 ms or
   /// 0.1 percentage points. Costs are exact, so for them it is 2%.
@@ -52,7 +52,12 @@ extension ScoreRow {
   private func chance(in low: ScoreFigure, beside high: ScoreFigure) -> Int64 {
     let seeds = Int64(min(low.bySeed.count, high.bySeed.count))
     guard seeds > 0, unit != .count, !isNormal || low.hasRandomLeader else { return 0 }
-    return min(max(low.value ?? 0, leastChance), Self.longestChance) / seeds
+    // An election in the fault also decides whose requests are lost, and how far the later ones
+    // travel. Between seeds of one design, that more than doubles these figures.
+    let followsElection = !isNormal && low.hasRandomLeader && high.hasRandomLeader
+    let factor: Int64 = followsElection || self == .requestsFailedInFault ? 2 : 1
+    let luck = min(low.value ?? 0, Self.longestChance) * factor
+    return min(max(luck, leastChance), Self.longestChance) / seeds
   }
 
   /// What luck can add to a figure of zero. A gap just under a second is no downtime, and a few

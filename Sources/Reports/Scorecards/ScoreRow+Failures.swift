@@ -114,7 +114,7 @@ extension ScoreRow {
     "catchUp", .nanoseconds, "member catch-up, longest", "longest catch-up of a member",
     harm: Harm { value, _, card in value >= 1_000_000_000 && card[.catchUp]?.bound == nil },
     traits: [.minor, .shownIfHarmed]
-  ) { "an etcd member\($0.place) is behind its cluster for \($0.value)" }
+  ) { "an etcd member\($0.place) spends \($0.value) catching up with its cluster" }
   package static let nodesLost: ScoreRow = ScoreRow(
     "nodesLost", .count, "dead nodes", "number of dead nodes", traits: [.essential, .unranked]
   ) { "\($0.counted("node loses", "nodes lose")) power" }

@@ -7,7 +7,7 @@ import FedsimResults
 package struct Scorecard: Sendable {
   /// The figures by the name of their row. Never iterated.
   private var figures: [String: ScoreFigure] = [:]
-  /// The figures of each region, service and source, by the name of a derived row. Never iterated.
+  /// The figures of each region, service and source, by the name of their row. Never iterated.
   private var details: [String: [ScoreFigure]] = [:]
   /// The notable changes of latencies and stale reads in and after the fault.
   var changes: [PeriodChange] = []
@@ -33,6 +33,7 @@ package struct Scorecard: Sendable {
     reader.readFailures(into: &self)
     reader.readReplication(into: &self)
     guard region == nil else { return }
+    reader.readDowntimeByRegion(into: &self)
     reader.countRegionsWithDowntime(into: &self)
     reader.readRollouts(into: &self)
     reader.readCapacity(into: &self)
@@ -50,7 +51,8 @@ package struct Scorecard: Sendable {
     set { figures[row.rawValue] = newValue }
   }
 
-  /// Returns the figures of a derived row for each region, and for each of its services or sources.
+  /// Returns the figures of a downtime for each region, and those of a derived row also for each of
+  /// its services or sources.
   package func figuresByPlace(of row: ScoreRow) -> [ScoreFigure] {
     details[row.rawValue] ?? []
   }

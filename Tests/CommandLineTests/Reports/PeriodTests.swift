@@ -172,6 +172,70 @@ final class PeriodTests: XCTestCase {
     XCTAssertTrue(screen.contains("price is that in spread, the median write in a"), screen)
   }
 
+  func testOutagesOfOtherRegionsAreDrawnExplainedAndPaidFor() throws {
+    try LongRun.require()
+    let rest = """
+      load: [{ from: everywhere, timeout: 1s, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 6s, for: 10s, kind: partition, isolate: a }]
+      """
+    let home = try outcome(Self.stretched.replacing("a: 1", with: "a: 3") + rest, name: "home")
+    let away = try outcome(
+      Self.stretched.replacing("leader: a", with: "leader: b") + rest, name: "away")
+    XCTAssertEqual(try winner(of: [home, away]), "away")
+    let screen = try screen(home, away)
+    let patterns = [
+      #"home \|#+[=.-]*\.+[=.-]*#+ b away \|#+ b home \|#+ a away \|#+[=.-]*\."#,
+      #"2 regions have downtime \(up to 1. s in b and c\), because of clients that cannot reach"#,
+      "price is that in away, no write succeeds for 1. s in a",
+    ]
+    for pattern in patterns { XCTAssertTrue(screen.contains(try Regex(pattern)), screen) }
+  }
+
+  func testTheLagBetweenTwoRegionsIsAPriceEvenIfTheirPooledMediansTie() throws {
+    try LongRun.require()
+    let rest = """
+      links: [{ between: [a, b], rtt: 50ms }]
+      load: [{ from: everywhere, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 6s, for: 12s, kind: linkDelay, between: [a, c], rtt: 2s }]
+      """
+    let outcomes = try ["peerWatch", "broker, hub: b"].map { strategy in
+      let federation = "federation: { strategy: \(strategy) }\n"
+      return try outcome(Self.islands + federation + rest, name: "\(strategy.prefix(4))")
+    }
+    XCTAssertEqual(try winner(of: outcomes), "brok")
+    let screen = try screen(outcomes[0], outcomes[1])
+    let price = /price is that in brok, the median replication lag .* before the fault/
+    XCTAssertTrue(screen.contains(price), screen)
+  }
+
+  func testAHarmThatAllDesignsShareIsInTheVerdict() throws {
+    try LongRun.require()
+    let rest = """
+      load: [{ from: everywhere, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 6s, for: 14s, kind: slowDisk, target: b, extra: 150ms }]
+      """
+    let outcomes = try [Self.stretched, Self.federated].map { try outcome($0 + rest) }
+    let summary = ReportSummary(outcomes)
+    XCTAssertEqual(summary.table.harms.first, .of(.write, .fault))
+    let sentences = summary.verdict(isBrief: true).findings.map(\.text)
+    XCTAssertTrue(
+      sentences.contains { $0.contains(/write in b .*slowed-down disk/) }, "\(sentences)")
+  }
+
+  func testTheStripOfAnOutageNamesItsRegionEvenIfNoRequestFails() throws {
+    let rest = """
+      load: [{ from: [b, c], timeout: 20s, arrivals: { fixed: 5/s } }]
+      faults: [{ at: 6s, for: 6s, kind: linkDelay, between: [a, c], rtt: 100ms }]
+      """
+    var run = try outcome(Self.stretched + rest)
+    let labels = Labels(.region, "c")
+    run.runs[0].series.removeAll { $0.metric == .okRatio }
+    run.runs[0].series.append(
+      try XCTUnwrap(run.runs[0].fullShare(labels)).withoutSuccess(during: [.init(from: 0, to: .max)]
+      ))
+    XCTAssertEqual(StoryChart.successes(in: run.runs[0], ofCalls: false).map(\.labels), [labels])
+  }
+
   func testFastRegionsDoNotFlattenTheStripOfTheHarmedOne() throws {
     try LongRun.require()
     let load = "load: [{ from: everywhere, operation: call, arrivals: { fixed: 20/s } }]\n"

@@ -48,6 +48,9 @@ final class UnfinishedWorkTests: XCTestCase {
     XCTAssertTrue(Scorecard(run).isUnended(.catchUp))
     let screen = try ScreenRules.check([run])
     XCTAssertTrue(screen.contains(/ongoing +< 30 s +OPEN/), screen)
+    XCTAssertTrue(screen.contains(/keep up in b\n +\|#{10,15}[=-]?\.{50,}\n/), screen)
+    XCTAssertTrue(screen.contains("An etcd member in b spends 3 s catching up"), screen)
+    XCTAssertTrue(screen.contains("0 of 1 met, 1 open"), screen)
     XCTAssertEqual(Judgement(try ResultFile.decode(ResultFile.encode(run))).exitCode, .undecided)
     // An earlier release did not record what it had cut short.
     run.runs[0].cutShort = []

@@ -42,6 +42,9 @@ package struct MeasuredCauses {
 
   /// Returns the words that give the main cause of `row`; nil if no cause was measured.
   package func reason(for row: ScoreRow) -> Reason? {
+    if row == .regionsDown || row == .regionsNotRecovered {
+      return reason(for: card.leadingDowntime)
+    }
     let figure = card.stated(row)
     if figure?.isUnanswered == true { return nil }
     guard let value = figure?.value else {

@@ -158,7 +158,7 @@ struct MeasuredEvents {
     guard let before = deciders[0], let during = deciders[1],
       outcome.regionIndex(ofMember: before) != outcome.regionIndex(ofMember: during)
     else { return nil }
-    return "During the fault, the quorum needs \(during) instead of \(before)."
+    return "During the fault, \(during) completes the quorum instead of \(before)."
   }
 
   /// What a federation did to its own workloads.

@@ -27,6 +27,7 @@ extension StoryChart {
   package static func successes(in run: SeedResult, ofCalls: Bool) -> [SeriesRecord] {
     var all = run.series.filter { $0.metric == .callOKRatio }
     let commands = run.series.filter { $0.metric == .apiCommands }
+    var hasHealthyRegions = false
     if !ofCalls, !commands.isEmpty {
       all = commands.map { series in
         var share = series
@@ -42,9 +43,11 @@ extension StoryChart {
       let senders = regions.map { Labels(.region, $0) }.filter { run.sends(calls: ofCalls, $0) }
       let places = [Labels.none] + (regions.count > 1 ? senders : [])
       all = places.compactMap { run.chartedSeries(of: .okRatio, .value, $0) }
+      // A region without failures has no series.
+      hasHealthyRegions = all.count < places.count
     }
     // A lone region needs no name.
-    if all.count == 1 { all[0].labels = .none }
+    if all.count == 1, !hasHealthyRegions { all[0].labels = .none }
     if all.contains(where: { $0.labels[.region] != nil }) {
       all.removeAll { $0.labels[.region] == nil }
     }
@@ -54,6 +57,21 @@ extension StoryChart {
     let failing = all.filter { failures($0) > 0 }.sorted { failures($0) > failures($1) }
     // A run without failures records no share.
     return failing.isEmpty ? [run.fullShare()].compactMap(\.self) : failing
+  }
+
+  /// Returns the time in which a member that is still catching up has kept up with its cluster; nil
+  /// unless `figure`, the length of that catch-up, has been cut short. The member fell behind with
+  /// the fault or step at whose end its catch-up began.
+  static func timeInStep(before figure: ScoreFigure, in run: SeedResult) -> SeriesRecord? {
+    guard figure.isUnrecovered, let age = figure.value else { return nil }
+    let start = run.endTime &- age
+    let causes = run.timeline.filter { event in
+      guard event.startsDisruption, let end = run.endTime(of: event) else { return false }
+      return (end &- start).magnitude <= age / 100
+    }
+    let behind = ExpectRule.Window(from: causes.first?.time ?? start, to: .max)
+    return run.fullShare(figure.region.map { Labels(.region, $0) } ?? .none)?
+      .withoutSuccess(during: [behind])
   }
 
   /// Returns the share of the pods that run; nil if the run has no pods.

@@ -6,7 +6,7 @@ import FedsimText
 struct StoryPanel {
   /// What a panel can show.
   enum Topic: Equatable {
-    case calls, requests, pods
+    case calls, requests, pods, members
     /// The longest delay of replicated changes or of watch events.
     case delay(Metric)
     case latency
@@ -17,6 +17,7 @@ struct StoryPanel {
       case .callDowntime, .callsFailed: self = .calls
       case .apiDowntime, .requestsFailed: self = .requests
       case .podsMissingFor: self = .pods
+      case .catchUp: self = .members
       case _ where row.isLag: self = .delay(.syncLag)
       case _ where (row.baseline ?? row).measured?.quantity == .watch: self = .delay(.watchDelay)
       case _ where row.measured?.quantity.isRequest == true: self = .latency
@@ -25,7 +26,7 @@ struct StoryPanel {
     }
 
     /// Whether its values are shares of what works, and not durations.
-    var isOutage: Bool { [.calls, .requests, .pods].contains(self) }
+    var isOutage: Bool { [.calls, .requests, .pods, .members].contains(self) }
   }
 
   struct Curve {
@@ -68,6 +69,9 @@ struct StoryPanel {
       let first = designs.count > 1 ? series.filter { $0.labels == slowest } : []
       curves += (first + series).prefix(regionLimit).map { curve($0, of: design) }
     }
+    if measured.count > 1, !curves.isEmpty, !curvesDiffer {
+      curves = curvesOfUnevenOutages(measured, all)
+    }
     let regions = curves.map(\.region).filter { !$0.isEmpty }.distinct
     if regions.count == 1 { for index in curves.indices { curves[index].region = "" } }
     let place =
@@ -75,6 +79,27 @@ struct StoryPanel {
       ? " \(topic == .latency || topic.isOutage ? "in" : "to") \(regions[0])" : ""
     title = subject(statistic) + place + (topic.isOutage ? "" : " (log scale)")
     guard !curves.isEmpty, measured.count == 1 || curvesDiffer else { return nil }
+  }
+
+  /// Returns the curves of the `measured` designs in up to two regions that are down in only some
+  /// of them. Their worst regions can look alike although they are not the same. `all` has the
+  /// series of each of those designs.
+  private func curvesOfUnevenOutages(_ measured: [Int], _ all: [[SeriesRecord]]) -> [Curve] {
+    guard topic == .calls || topic == .requests else { return [] }
+    let downtime: ScoreRow = topic == .calls ? .callDowntime : .apiDowntime
+    let down = measured.map { designs[$0].card.regions(withDowntime: downtime) }
+    let uneven = down.compactMap { own in
+      own.first { region in down.contains { !$0.contains(region) } }
+    }
+    let shown: [String] = Array(uneven.distinct.prefix(measured.count > 2 ? 1 : 2))
+    return shown.flatMap { region in
+      zip(measured, all).compactMap { design, series in
+        let own = series.first { $0.labels[.region] == region }
+        return (own ?? runs[design].fullShare(Labels(.region, region))).map {
+          curve($0, of: design)
+        }
+      }
+    }
   }
 
   /// The worst figure of the row in any design.
@@ -106,6 +131,11 @@ struct StoryPanel {
     switch topic {
     case .calls, .requests: return StoryChart.successes(in: run, ofCalls: topic == .calls)
     case .pods: return [StoryChart.pods(in: run)].compactMap(\.self)
+    case .members:
+      // A result does not say when a finished catch-up took place, so designs cannot be compared.
+      guard designs.count == 1, let figure, figure.worstRun == designs[0].card.shownRun
+      else { return [] }
+      return [StoryChart.timeInStep(before: figure, in: run)].compactMap(\.self)
     case .latency:
       let all = StoryChart.latencies(of: latencyMetric, statistic, in: run)
       let harmed = figure?.filter[.region]
@@ -142,6 +172,7 @@ struct StoryPanel {
     case .pods:
       let hasServices = outcome.labelValues(.service, of: .readyCapacity).count > 1
       return "Running pods\(hasServices ? " of the worst service" : "")"
+    case .members: return "Time in which etcd's members keep up"
     case .delay(let metric): return metric.entry.title.capitalizedFirst
     case .latency:
       let sender = figure?.metric == latencyMetric ? "" : " of the API servers at etcd"

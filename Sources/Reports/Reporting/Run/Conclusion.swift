@@ -51,6 +51,9 @@ struct VerdictLine {
     need = .optional
   }
 
+  /// The words by which two sentences are known to have the same cause; nil without a cause.
+  var cause: String? { reason.map { $0.cause?.brief ?? $0.cause?.text ?? $0.brief } }
+
   var text: String { texts[form.rawValue] }
   var brief: String { texts[Form.withCause.rawValue] }
 
@@ -121,8 +124,7 @@ struct Conclusion {
   private static func withoutRepetitions(_ all: [VerdictLine]) -> [VerdictLine] {
     var known: Set<String?> = [nil]
     return all.enumerated().filter { index, finding in
-      let cause = finding.reason.map { $0.cause?.brief ?? $0.cause?.text ?? $0.brief }
-      return known.insert(cause).inserted || index == 0 || finding.need != .onlyWithNewCause
+      known.insert(finding.cause).inserted || index == 0 || finding.need != .onlyWithNewCause
     }.map(\.element)
   }
 }

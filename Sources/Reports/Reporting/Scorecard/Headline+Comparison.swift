@@ -17,14 +17,18 @@ extension Headline {
     }
     found += ranking.winners.isEmpty ? whatIsShared : prices
     for row in table.harms {
-      found += names.indices.filter { table.cards[$0].isUnended(row) }.map { finding(row, $0) }
+      found += names.indices.filter { table.cards[$0].isUnended(row) }.map { harm(row, $0) }
     }
-    found += (table.harms.prefix(1) + table.weightyDifferences.prefix(3)).map {
-      finding($0, table.worst(in: $0))
+    if let row = table.harms.first {
+      // The worst harm belongs in the verdict even if all designs share it.
+      var worst = harm(row, table.worst(in: row))
+      if !found.contains(where: { $0.cause == worst.cause }) { worst.need = .requiredWithCause }
+      found.append(worst)
     }
+    found += table.weightyDifferences.prefix(3).map { finding($0, table.worst(in: $0)) }
     return found.reduce(into: []) { kept, next in
       let known = kept.filter { $0.row == next.row }.flatMap(\.designs)
-      if !known.contains(next.designs[0]) { kept.append(next) }
+      if !known.contains(next.designs[0]) || next.need == .requiredWithCause { kept.append(next) }
     }
   }
 
@@ -43,7 +47,10 @@ extension Headline {
       : "the designs have different \(differing), so none is ranked: "
     let notable = table.differences.filter { $0 != .traffic } + table.harms
     if notable.isEmpty, let design = isolatedDesigns.first { return isolation(of: design, opening) }
-    return (notable + table.latencies).first.map { finding($0, table.worst(in: $0), opening) }
+    guard let row = (notable + table.latencies).first else { return nil }
+    let (design, isRanked) = (table.worst(in: row), !table.best(in: row).isEmpty)
+    return table.cards[design].showsHarm(row) && !isRanked
+      ? harm(row, design, opening) : finding(row, design, opening)
   }
 
   /// The designs whose clusters share nothing, if the regions of another design do share objects.
@@ -82,10 +89,11 @@ extension Headline {
     var found = isolatedDesigns.filter(ranking.winners.contains).prefix(1).map {
       isolation(of: $0, "the price is that ")
     }
+    var opening: String { found.isEmpty ? "the price is that " : "a further price is that " }
+    if let outage = ranking.localOutage { found.append(finding(outage, opening)) }
     var periods: [RunPhase?] = []
     for row in rows.distinct {
       let payer = ranking.winners.first { !table.best(in: row).contains($0) } ?? winner
-      let opening = found.isEmpty ? "the price is that " : "a further price is that "
       let isFirstOfPeriod = row.measured != nil && !periods.contains(row.measured?.period)
       let isRequired = found.isEmpty || isFirstOfPeriod
       found.append(finding(row, payer, opening, need: isRequired ? .required : .optional))
@@ -94,20 +102,47 @@ extension Headline {
     return found
   }
 
-  /// Returns the sentence on the figure of `design` in `row`, which also names the designs that
-  /// have the same harm for the same reason.
+  /// Returns the sentence on the downtime of one region.
+  private func finding(_ outage: LocalLoss, _ opening: String) -> VerdictLine {
+    let claim = statement(of: outage.design).claim(
+      aboutDowntime: outage.row, inRegionOf: outage.own)
+    var found = sentence(outage.row, claim, of: [outage.design], opening)
+    (found.need, found.isUnended) = (.required, outage.own.isUnrecovered)
+    return found
+  }
+
+  /// Returns the sentence that sets the figure of `design` in `row` against a better design's, or
+  /// that only states it.
   private func finding(
     _ row: ScoreRow, _ design: Int, _ opening: String = "",
     need: VerdictLine.Need = .onlyWithNewCause
   ) -> VerdictLine {
-    let statement = Statement(causes: causes[design], provider: table.provider)
-    let claim = relativeClaim(row, design, statement) ?? statement.claims(about: row)[0]
-    let alike = names.indices.filter { $0 != design && hasSameHarm($0, as: design, in: row) }
-    let others = alike.isEmpty ? "" : ", much as in \(alike.map { names[$0] }.listed)"
-    var found = VerdictLine(row, claim, opening: "\(opening)in \(names[design])\(others), ")
-    (found.designs, found.need) = ([design] + alike, need)
-    found.isUnended = table.cards[design].isUnended(row)
+    let contrast = relativeClaim(row, design).map { sentence(row, $0, of: [design], opening) }
+    var found = contrast ?? harm(row, design, opening)
+    found.need = need
     return found
+  }
+
+  /// Returns the sentence on the worst figure of `design` in `row`, which also names the designs
+  /// that have the same harm for the same reason.
+  private func harm(_ row: ScoreRow, _ design: Int, _ opening: String = "") -> VerdictLine {
+    let alike = names.indices.filter { $0 != design && hasSameHarm($0, as: design, in: row) }
+    return sentence(row, statement(of: design).claims(about: row)[0], of: [design] + alike, opening)
+  }
+
+  /// Returns `claim` as a sentence about the first of `designs`, which the others resemble.
+  private func sentence(
+    _ row: ScoreRow, _ claim: Statement.Claim, of designs: [Int], _ opening: String
+  ) -> VerdictLine {
+    let alike = designs.dropFirst().map { names[$0] }
+    let others = alike.isEmpty ? "" : ", much as in \(alike.listed)"
+    var found = VerdictLine(row, claim, opening: "\(opening)in \(names[designs[0]])\(others), ")
+    (found.designs, found.isUnended) = (designs, table.cards[designs[0]].isUnended(row))
+    return found
+  }
+
+  private func statement(of design: Int) -> Statement {
+    Statement(causes: causes[design], provider: table.provider)
   }
 
   private func hasSameHarm(_ other: Int, as design: Int, in row: ScoreRow) -> Bool {
@@ -118,20 +153,19 @@ extension Headline {
       causes[design].reason(for: row)?.cause?.textWithSetting(in: outcomes[design])
     }
     let lowest = table.lowest(in: row)
+    let isAsBad = !row.isClearlyWorse(own.bound, than: theirs.bound, spread: (own.value ?? 0) / 5)
     return theirs.isEverywhere == own.isEverywhere
       && (own.isEverywhere || theirs.region == own.region)
       && lowest.contains(other) == lowest.contains(design)
-      && !row.isClearlyWorse(own.bound, than: theirs.bound) && cause(in: other) == cause(in: design)
+      && isAsBad && cause(in: other) == cause(in: design)
   }
 
   /// Returns the claim about a latency, the lag or the cost as it compares with the other designs.
-  private func relativeClaim(_ row: ScoreRow, _ design: Int, _ statement: Statement)
-    -> Statement.Claim?
-  {
+  private func relativeClaim(_ row: ScoreRow, _ design: Int) -> Statement.Claim? {
     let card = table.cards[design]
     guard let own = card[row]?.value else { return nil }
     if let (figure, best, rival) = table.contrast(in: row, of: design) {
-      var claim = statement.claim(about: row, figure, against: best)
+      var claim = statement(of: design).claim(about: row, figure, against: best)
       guard row == .writeMedian else { return claim }
       var ofClients = card
       ofClients[row] = figure

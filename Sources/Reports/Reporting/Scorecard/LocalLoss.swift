@@ -1,8 +1,9 @@
 import FedsimResults
 import FedsimScorecards
 
-/// The clients of one region or service, whose median latency is clearly higher in one design than
-/// in another. A row of the scorecard has only the worst region, which can hide them.
+/// The clients of one region or service, or the changes between two regions, whose median delay or
+/// whose downtime is clearly higher in one design than in another. A row of the scorecard has only
+/// the worst region, which can hide them.
 struct LocalLoss {
   let row: ScoreRow
   /// The indexes of the slower and the faster design, and these clients' figure in each.
@@ -18,7 +19,7 @@ struct LocalLoss {
 }
 
 extension ScorecardTable {
-  /// The losses of all designs in all rows, the most severe first.
+  /// The losses of all designs in all delays, the most severe first.
   var localLosses: [LocalLoss] {
     let all = ScoreRow.allCases.flatMap { row in
       cards.indices.flatMap { localLosses(of: $0, in: row) }
@@ -26,11 +27,12 @@ extension ScorecardTable {
     return all.sorted { $0.severity > $1.severity }
   }
 
-  /// Returns the largest loss of `design` to each rival in `row`. In and after a fault, only a row
-  /// that the fault has harmed counts, because any other repeats normal operation.
+  /// Returns the largest loss of `design` to each rival in the delay of `row`. In and after a
+  /// fault, only a row that the fault has harmed counts, because any other repeats normal
+  /// operation.
   func localLosses(of design: Int, in row: ScoreRow) -> [LocalLoss] {
-    guard let measured = row.measured, measured.quantity.isRequest, !measured.isTail,
-      isComparable.normal, row.isNormal || isComparable.failures && cards[design].showsHarm(row)
+    guard row.measured?.isTail == false, row.unit == .nanoseconds, isComparable.normal,
+      row.isNormal || isComparable.failures && cards[design].showsHarm(row)
     else { return [] }
     let rivals = cards.indices.filter {
       $0 != design && cards[$0][row]?.isUnanswered == false && !fails(theWorkOf: row, $0)
@@ -38,14 +40,21 @@ extension ScorecardTable {
     return rivals.compactMap { largestLoss(of: design, to: $0, in: row) }
   }
 
+  /// Returns the region that has the most downtime in `design` beyond that of a rival; nil if none
+  /// has clearly more.
+  func localOutage(of design: Int) -> LocalLoss? {
+    let row = cards[design].leadingDowntime
+    let losses = cards.indices.compactMap { largestLoss(of: design, to: $0, in: row) }
+    return losses.max { $0.severity < $1.severity }
+  }
+
   private func largestLoss(of design: Int, to rival: Int, in row: ScoreRow) -> LocalLoss? {
     let card = cards[design]
     guard let stated = card.stated(row)?.value, stated > 0 else { return nil }
     let severityPerNanosecond = card.severity(of: row) / Double(stated)
-    let losses = clients(of: design, in: row).compactMap { figure -> LocalLoss? in
-      guard let own = card.figure(row, at: figure.place), let high = own.value,
-        let best = cards[rival].figure(row, at: figure.place), let low = best.value,
-        own.metric == best.metric, row.isClearlyWorse(figure: own, than: best)
+    let losses = pairs(of: design, and: rival, in: row).compactMap { own, best -> LocalLoss? in
+      guard let high = own.value, let low = best.value, own.metric == best.metric,
+        row.isClearlyWorse(figure: own, than: best)
       else { return nil }
       let gap = Double(high &- low) * severityPerNanosecond
       let severity = row.isNormal ? min(gap, Self.largestHarmlessGap) : gap
@@ -55,10 +64,20 @@ extension ScorecardTable {
     return losses.max { $0.severity < $1.severity }
   }
 
-  /// Returns the figure of each region in a row of requests, or of each service in each region.
-  func clients(of design: Int, in row: ScoreRow) -> [ScoreFigure] {
+  /// Returns the figures of `row` in two designs, for each of the finest places that both have: a
+  /// service in a region, a pair of regions, or a region.
+  func pairs(of design: Int, and rival: Int, in row: ScoreRow) -> [(
+    own: ScoreFigure, best: ScoreFigure
+  )] {
     let all = cards[design].figuresByPlace(of: row)
-    let services = all.filter { $0.filter[.load] != nil }
-    return services.isEmpty ? all : services
+    let details = all.filter { $0.filter[.load] != nil || $0.filter[.from] != nil }
+    // Never iterated.
+    let byPlace: [[Labels: [ScoreFigure]]] = [design, rival].map {
+      Dictionary(grouping: cards[$0].figuresByPlace(of: row), by: \.place)
+    }
+    return (details.isEmpty ? all : details).compactMap { figure in
+      let worst = byPlace.compactMap { $0[figure.place]?.reduce(nil, ScoreFigure.worse) }
+      return worst.count == 2 ? (worst[0], worst[1]) : nil
+    }
   }
 }

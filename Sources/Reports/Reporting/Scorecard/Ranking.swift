@@ -18,6 +18,9 @@ struct Ranking {
   private(set) var prices: [ScoreRow] = []
   /// For each period without such a price, a row in which some of the first winner's clients lose.
   private(set) var localPrices: [ScoreRow] = []
+  /// The region that is down for longer in the first winner than in another design; nil if there is
+  /// none, or if that downtime is among the `prices`.
+  private(set) var localOutage: LocalLoss?
   /// Whether a price is so high that a user could reasonably choose another design.
   private(set) var isTradeOff: Bool = false
 
@@ -51,6 +54,7 @@ struct Ranking {
     guard !leads.isEmpty else { return }
     (winners, isTradeOff) = (remaining, !prices.isEmpty)
     addPricesOfPeriods(in: table)
+    localOutage = table.localOutage(of: winners[0]).flatMap { prices.contains($0.row) ? nil : $0 }
     for loss in losses where loss.design == winners[0] {
       let periods = (prices + localPrices).map(\.measured?.period)
       if !periods.contains(loss.row.measured?.period) { localPrices.append(loss.row) }

@@ -92,6 +92,8 @@ extension ScorecardTable {
       if row == .regionsNotRecovered, cards.contains(where: { $0[row]?.value == 0 }) {
         return false
       }
+      // Whether the gap of one election counts as downtime in a region is luck.
+      if row == .regionsDown, !hasLongDowntime { return false }
       // A design that cannot deploy at all has clusters that cannot.
       if row == .deployPartlyBlocked, lowest(in: .deployBlocked) == low { return false }
       let isUnchanged = row.isOfDisturbedPeriod && !isHarmed
@@ -99,6 +101,12 @@ extension ScorecardTable {
       return repeated.allSatisfy { Set(lowest(in: $0)).isDisjoint(with: low) }
     }
     return Scorecard.ordered(rows, by: gap)
+  }
+
+  /// Whether some design is down for longer than the phases of timers can explain.
+  private var hasLongDowntime: Bool {
+    let downtimes = cards.flatMap { card in ScoreRow.downtimes.compactMap { card[$0] } }
+    return downtimes.contains { $0.bound ?? .max > ScoreRow.longestChance }
   }
 
   /// The differences that count for the choice: those that are not much smaller than the first, and
@@ -149,18 +157,17 @@ extension ScorecardTable {
       let rival = leaders.min(by: { cards[$0][row]?.value ?? 0 < cards[$1][row]?.value ?? 0 }),
       let lowest = cards[rival][row]
     else { return nil }
-    let clients = quantity.isRequest ? clients(of: design, in: row) : [worst]
-    let isByService = clients.contains { $0.filter[.load] != nil }
+    let all = pairs(of: design, and: rival, in: row)
+    let isByService = all.contains { $0.own.filter[.load] != nil }
     if !isByService, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
-    let pairs = clients.compactMap { figure in
-      cards[design].figure(row, at: figure.place).flatMap { own in
-        cards[rival].figure(row, at: figure.place).map { (own: own, best: $0, rival: rival) }
-      }
+    guard quantity.isRequest else {
+      let best = cards[rival].figure(row, at: worst.place)
+      return best.flatMap { $0.value ?? .max < worst.value ?? 0 ? (worst, $0, rival) : nil }
     }
-    func excess(_ own: ScoreFigure, _ best: ScoreFigure) -> Int64 {
-      (own.value ?? 0) &- (best.value ?? .max)
+    func excess(_ pair: (own: ScoreFigure, best: ScoreFigure)) -> Int64 {
+      (pair.own.value ?? 0) &- (pair.best.value ?? .max)
     }
-    return pairs.filter { excess($0.own, $0.best) > 0 }
-      .max { excess($0.own, $0.best) < excess($1.own, $1.best) }
+    let largest = all.filter { excess($0) > 0 }.max { excess($0) < excess($1) }
+    return largest.map { ($0.own, $0.best, rival) }
   }
 }

@@ -67,6 +67,7 @@ package struct Statement {
     if row.measured?.period == .normal, outcome.isDisturbed {
       first.clause = "\(PeriodWords(outcome).before), \(first.clause)"
     }
+    if row == .regionsDown { first.clause += extentOfDowntime }
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
       first.link = link(to: main)
@@ -127,6 +128,33 @@ package struct Statement {
     claim.detailedClause = clause(factor, contrast: " (\(own) against \(other))")
     claim.clause = clause(factor, contrast: "")
     return claim
+  }
+
+  /// The longest downtime and the regions that have any, as in " (up to 20 s in a and b)".
+  private var extentOfDowntime: String {
+    let row = card.leadingDowntime
+    guard let longest = card[row], longest.value != 0 else { return "" }
+    let length = (longest.isUnrecovered ? "at least " : "up to ") + row.text(of: longest.value)
+    let regions = card.regions(withDowntime: row).map(shortName)
+    // Other seeds can strike other regions than the one that is counted.
+    let areNamed = regions.count <= 3 && card[.regionsDown]?.value == Int64(regions.count)
+    return " (\(length)\(areNamed ? " in \(regions.listed)" : ""))"
+  }
+
+  /// Returns the claim about `figure`, which is the downtime of one region in `row`.
+  func claim(aboutDowntime row: ScoreRow, inRegionOf figure: ScoreFigure) -> Claim {
+    precondition(ScoreRow.downtimes.contains(row), "\(row) is not a downtime")
+    let outages = card.callOutages.filter { $0.downtime.filter[.region] == figure.region }
+    guard row == .callDowntime,
+      let outage = outages.max(by: { $0.downtime.value ?? 0 < $1.downtime.value ?? 0 })
+    else {
+      return Claim(
+        clause: clause(row, figure, scope(of: row, figure)),
+        reason: causes.reason(for: row, figure), place: figure.place)
+    }
+    return Claim(
+      clause: clause(about: outage, isLocal: true), reason: reason(for: outage), place: figure.place
+    )
   }
 
   /// Returns the claim about one outage of users.

@@ -36,8 +36,9 @@ package struct FirstScreen {
     story = chart?.topic == .delay(.syncLag) && !summary.objects.isEmpty ? nil : chart
   }
 
-  /// Whether the worst harm is that requests become slow. Pictures of healthy ones would mislead.
-  private var isAboutSlowdown: Bool { story?.topic == .latency }
+  /// Whether the worst harm is that requests or watches become slow. Pictures of healthy requests
+  /// would mislead.
+  private var isAboutSlowdown: Bool { [.latency, .delay(.watchDelay)].contains(story?.topic) }
 
   private var expectations: [ExpectationTable.Row] {
     checks.rows(namedAsIn: summary.table.cards[0])
@@ -180,15 +181,16 @@ package struct FirstScreen {
   /// What was simulated, and how to see more.
   private var lastLines: [Line] {
     let (count, judged) = (report.shown[0].runs.count, report.judgements.judgedCount)
-    let expectations =
-      judged == 0 ? "" : " Expectations: \(report.judgements.metCount) of \(judged) met."
+    let open = report.judgements.flatMap(\.items).count { $0.verdict == .undecided }
+    let tally =
+      "\(report.judgements.metCount) of \(judged) met" + (open > 0 ? ", \(open) open" : "")
+    let expectations = judged == 0 ? "" : " Expectations: \(tally)."
     let advice =
       !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil
       ? ", --advise" : ""
     return frame.wrapped(
       "\(counted(count, "seed")).\(expectations) More: --chart latency,answer,why\(advice).", .faint
     )
-
   }
 }
 

@@ -1,0 +1,85 @@
+import FedsimResults
+
+// The downtime of users and of API clients, in the worst region and in each.
+extension FigureReader {
+  /// Returns the figure of one of `ScoreRow.downtimes`. `card` must have its failed calls already.
+  func downtime(in row: ScoreRow, beside card: Scorecard) -> ScoreFigure? {
+    precondition(ScoreRow.downtimes.contains(row), "\(row) is not a downtime")
+    guard row == .apiDowntime else { return longest(.callDowntime) }
+    var figure =
+      isKubernetes
+      ? worstRegion(of: .apiDowntime) { apiDowntime($0, without: card.lostClusters) }
+      : downtimeOfEtcd(hasCalls: card[.callsFailed] != nil)
+    markSimultaneous(&figure)
+    return figure
+  }
+
+  /// Returns the longest downtime of etcd's writes, of its reads, or of all requests.
+  private func downtimeOfEtcd(hasCalls: Bool) -> ScoreFigure? {
+    // Calls count as reads in this downtime, but have a row of their own.
+    let hasReads =
+      !hasCalls || Metric.readLatencies.contains { $0 != .callLatency && outcome.hasData($0) }
+    let ofWrites = longest(.unserved, Labels([.init(.operation, "write")]))
+    let ofReads = hasReads ? longest(.unserved, Labels([.init(.operation, "read")])) : nil
+    let ofAll = hasCalls ? nil : longest(.unserved)
+    guard var worst = [ofWrites, ofReads, ofAll].reduce(nil, ScoreFigure.worse) else {
+      // Results of the first release have only the longest gap.
+      return outcome.hasData(.unserved) ? nil : longest(.outage)
+    }
+    worst.affectsAllRequests = [ofWrites, ofReads].allSatisfy { figure in
+      let isAsLong = figure?.value ?? 0 > (worst.value ?? 0) / 10 * 9
+      return isAsLong && (figure?.isEverywhere == true || !worst.isEverywhere)
+    }
+    return worst
+  }
+
+  /// Adds the downtime of each region, if there are several.
+  func readDowntimeByRegion(into card: inout Scorecard) {
+    for row in ScoreRow.downtimes {
+      let regions = card[row]?.metric.map { outcome.labelValues(.region, of: $0) } ?? []
+      guard regions.count > 1 else { continue }
+      let figures = regions.compactMap { name -> ScoreFigure? in
+        var figure = FigureReader(outcome: outcome, region: name).downtime(in: row, beside: card)
+        figure?.region = name
+        return figure
+      }
+      card.setFiguresByPlace(figures, of: row)
+    }
+  }
+
+  /// Adds the numbers of regions that have downtime, and that do not recover from it.
+  func countRegionsWithDowntime(into card: inout Scorecard) {
+    guard let metric = card[card.leadingDowntime]?.metric else { return }
+    let regions = outcome.labelValues(.region, of: metric).map { Labels([.init(.region, $0)]) }
+    guard regions.count > 1 else { return }
+    let lost = card.lostClusters
+    func count(_ source: Metric, _ filter: Labels) -> ScoreFigure? {
+      computed(metric) { run in
+        let outages = run.records(of: source).filter {
+          $0.labels.matches(filter) && $0.value.scalar ?? 0 > 0
+            && !lost.contains($0.labels[.cluster] ?? "")
+        }
+        return Int64(regions.count { region in outages.contains { $0.labels.matches(region) } })
+      }
+    }
+    card[.regionsDown] = count(metric, .none)
+    card[.regionsNotRecovered] = count(.unrecovered, Labels.none.with(kind: metric.rawValue))
+  }
+}
+
+extension ScoreRow {
+  /// The downtime of users' calls, and that of API requests.
+  package static let downtimes: [ScoreRow] = [.callDowntime, .apiDowntime]
+}
+
+extension Scorecard {
+  /// The downtime by which the regions that are down are counted: the users', if there are any.
+  package var leadingDowntime: ScoreRow {
+    self[.callDowntime] == nil ? .apiDowntime : .callDowntime
+  }
+
+  /// Returns the regions that have the downtime of `row` in some seed; empty if there is only one.
+  package func regions(withDowntime row: ScoreRow) -> [String] {
+    figuresByPlace(of: row).filter { $0.value != 0 }.compactMap(\.region)
+  }
+}
