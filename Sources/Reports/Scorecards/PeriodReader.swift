@@ -107,8 +107,18 @@ struct PeriodReader {
       figure.hasRandomLeader = isReelected || outcome.settings[.hasRandomLeader] != nil
       figure.isUnanswered = silent.contains(where: place.matches)
       if !figure.isUnanswered { figure.estimate(from: samples[place] ?? []) }
+      figure.unrecoveredRun = runWithStalledChanges(behind: figure)
       return figure.isUnanswered || figure.value != nil ? figure : nil
     }
+  }
+
+  /// Returns the index of a run whose end has left the changes of `figure` stalled. They count with
+  /// their age at that time, so a delay of a second or more is then only a lower bound.
+  private func runWithStalledChanges(behind figure: ScoreFigure) -> Int? {
+    guard !quantity.isRequest, figure.phase != .normal, figure.value ?? 0 >= 1_000_000_000 else {
+      return nil
+    }
+    return outcome.runs.firstIndex { $0.hasStalledChanges(metric, figure.filter) == true }
   }
 
   private func records(of run: SeedResult, in period: RunPhase) -> [MetricRecord] {

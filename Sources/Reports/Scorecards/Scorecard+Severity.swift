@@ -43,9 +43,10 @@ extension Scorecard {
     Self.ordered(Self.rankedRows.filter(showsHarm), by: severity)
   }
 
-  /// Returns whether `row` shows a harm that had not ended with the run.
+  /// Returns whether `row` shows a harm of its own that had not ended with the run.
   package func isUnended(_ row: ScoreRow) -> Bool {
-    showsHarm(row) && stated(row)?.bound == nil
+    let repeatsLongestDelay = row.measured != nil && isCoveredByLongestDelay(row)
+    return showsHarm(row) && stated(row)?.bound == nil && !repeatsLongestDelay
   }
 
   /// Returns `rows` with the highest `severity` first. Equal ones keep their order.

@@ -117,7 +117,7 @@ extension SeedResult: ResultFileObject {
       .stored(
         "downtimes", \.downtimes,
         JSONCodec<[Downtime]>.list(.savedObject).described(
-          "The periods in which clients are down."),
+          "The periods in which clients are down, or nothing can be deployed."),
         .optional),
       .omittedIfNil("objects", \.objectsIfAny, objects),
     ]

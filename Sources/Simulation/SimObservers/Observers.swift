@@ -165,6 +165,8 @@ public struct Observers: Sendable {
       hub.recorder.now = engine.now
       hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
       hubRollouts = hub
+    case .custom(let downtime as Downtime):
+      records.addDowntime(downtime.metric, downtime.labels, downtime.periods)
     default: break
     }
   }

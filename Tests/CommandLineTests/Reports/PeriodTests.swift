@@ -208,6 +208,26 @@ final class PeriodTests: XCTestCase {
     XCTAssertTrue(screen.contains(price), screen)
   }
 
+  func testAFederationsPriceIncludesItsLagInTheFault() throws {
+    try LongRun.require()
+    let rest = Self.writes + Self.slowLink.replacing("[a, c]", with: "[b, c]")
+    let federated = try outcome(Self.federated + rest, name: "local")
+    let screen = try screen(outcome(Self.stretched + rest), federated)
+    let price =
+      /price is that in local, during the fault, the median replication lag .* is 3\d\d ms/
+    XCTAssertTrue(screen.contains(price), screen)
+  }
+
+  func testGapsBetweenSlowResponsesAreNotBlamedOnTimeouts() throws {
+    try LongRun.require()
+    let load = "load: [{ from: c, operation: linearizableGet, arrivals: { fixed: 20/s } }]\n"
+    let patient = Self.stretched.replacing("leader: a", with: "leader: a, electionTimeout: 5s")
+    let run = try outcome(patient + load + Self.slowLink.replacing("600ms", with: "1500ms"))
+    let card = Scorecard(run)
+    XCTAssertEqual(card[.requestsFailed]?.value, 0)
+    XCTAssertEqual(MeasuredCauses(run, card).reason(for: .apiDowntime)?.cause, .slowLink)
+  }
+
   func testAHarmThatAllDesignsShareIsInTheVerdict() throws {
     try LongRun.require()
     let rest = """

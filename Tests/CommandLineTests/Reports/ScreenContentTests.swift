@@ -53,6 +53,22 @@ final class ScreenContentTests: XCTestCase {
     XCTAssertFalse(equal.contains("log scale") || equal.contains("Successful"), equal)
   }
 
+  func testBlockedDeploymentsAreDrawnForAsLongAsTheyAreCounted() throws {
+    try LongRun.require()
+    let text = """
+      duration: 80s
+      kubernetes: { controlPlane: "aws:eu-west-2", nodes: 3 }
+      faults:
+        - { at: 10s, for: 25s, kind: crash, target: eu-west-2a }
+        - { at: 10s, for: 25s, kind: crash, target: eu-west-2b }
+      """
+    let plan = ScenarioReader.read(bytes: Array(text.utf8), name: "quorum.yaml").plan
+    let run = try XCTUnwrap(plan).simulated(seed: 1)
+    try expect([run], #"a change can be deployed \|#+[=-]?\.+[=-]?#+ "#, "Nothing can be deployed")
+    let periods = run.runs[0].downtimes.filter { $0.metric == .deployBlocked }.flatMap(\.periods)
+    XCTAssertEqual(periods.reduce(0) { $0 + $1.to - $1.from }, run.runs[0].number(.deployBlocked))
+  }
+
   func testTheDiagramEndsWithTheMeanLatencyWhereverTheMembersAre() throws {
     try LongRun.require()
     let hub = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: hubPush }\n"

@@ -92,6 +92,20 @@ final class UnfinishedWorkTests: XCTestCase {
       ["federation.syncLag, stat: max, below: 1m": .met])
   }
 
+  func testTheMedianLagInAPartitionIsALowerBoundUntilTheChangesArrive() throws {
+    for (length, hasEnded) in [("", false), (", for: 5s", true)] {
+      let rest = """
+        federation: { strategy: peerWatch }
+        faults: [{ at: 4s\(length), kind: partition, isolate: b }]
+
+        """
+      let card = Scorecard(try outcome(Self.federated + rest, expecting: []))
+      XCTAssertTrue(card.showsHarm(.of(.lag, .fault)))
+      XCTAssertEqual(card[.of(.lag, .fault)]?.isUnrecovered, !hasEnded)
+      XCTAssertEqual(card[.lagMedian]?.isUnrecovered, false)
+    }
+  }
+
   func testChangesThatFlowSteadilyOverASlowLinkAreNotStalled() throws {
     try LongRun.require()
     let design = Self.federated + "federation: { strategy: peerWatch }\n"

@@ -91,9 +91,12 @@ extension DowntimeStage {
       if let error = facts.mainError, error.contains("database space exceeded") {
         return RootCause(error: error)
       }
-      return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: downtime / 4)?
-        .cause
-        ?? RootCause("requests that take longer than the clients wait", timeout)
+      let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: downtime / 4)
+      if let queue { return queue.cause }
+      if hasTimedOut {
+        return RootCause("requests that take longer than the clients wait", timeout)
+      }
+      return settings[.faultRTT] == nil ? RootCause("slow responses", nil) : .slowLink
     }
   }
 

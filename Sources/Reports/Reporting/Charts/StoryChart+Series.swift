@@ -74,6 +74,14 @@ extension StoryChart {
       .withoutSuccess(during: [behind])
   }
 
+  /// Returns the time in which some cluster can deploy; nil if the run has not recorded when that
+  /// is, as in a result from before 0.7.
+  static func deployments(in run: SeedResult) -> SeriesRecord? {
+    let outages = run.downtimes.filter { $0.metric == .deployBlocked }.flatMap(\.periods)
+    guard !outages.isEmpty || run.number(.deployBlocked) == 0 else { return nil }
+    return run.fullShare()?.withoutSuccess(during: outages)
+  }
+
   /// Returns the share of the pods that run; nil if the run has no pods.
   static func pods(in run: SeedResult) -> SeriesRecord? {
     if var capacity = run.lowestCapacity {

@@ -37,6 +37,8 @@ package struct StoryChart {
       guard let topic = StoryPanel.Topic(of: row), !found.contains(where: { $0.topic == topic }),
         row != .requestsFailed || !hasLostCluster
       else { continue }
+      // Deployments are blocked in most outages of the API, whose strip then shows that too.
+      if topic == .deployments, found.contains(where: { $0.topic == .requests }) { continue }
       // Beside an outage, late changes and a few slow requests are only its effects.
       if !topic.isOutage, let outage = found.first(where: \.topic.isOutage) {
         guard topic == .latency, row.measured?.isTail == false,

@@ -6,7 +6,7 @@ import FedsimText
 struct StoryPanel {
   /// What a panel can show.
   enum Topic: Equatable {
-    case calls, requests, pods, members
+    case calls, requests, pods, members, deployments
     /// The longest delay of replicated changes or of watch events.
     case delay(Metric)
     case latency
@@ -18,6 +18,7 @@ struct StoryPanel {
       case .apiDowntime, .requestsFailed: self = .requests
       case .podsMissingFor: self = .pods
       case .catchUp: self = .members
+      case .deployBlocked: self = .deployments
       case _ where row.isLag: self = .delay(.syncLag)
       case _ where (row.baseline ?? row).measured?.quantity == .watch: self = .delay(.watchDelay)
       case _ where row.measured?.quantity.isRequest == true: self = .latency
@@ -26,7 +27,7 @@ struct StoryPanel {
     }
 
     /// Whether its values are shares of what works, and not durations.
-    var isOutage: Bool { [.calls, .requests, .pods, .members].contains(self) }
+    var isOutage: Bool { [.calls, .requests, .pods, .members, .deployments].contains(self) }
   }
 
   struct Curve {
@@ -131,6 +132,7 @@ struct StoryPanel {
     switch topic {
     case .calls, .requests: return StoryChart.successes(in: run, ofCalls: topic == .calls)
     case .pods: return [StoryChart.pods(in: run)].compactMap(\.self)
+    case .deployments: return [StoryChart.deployments(in: run)].compactMap(\.self)
     case .members:
       // A result does not say when a finished catch-up took place, so designs cannot be compared.
       guard designs.count == 1, let figure, figure.worstRun == designs[0].card.shownRun
@@ -172,6 +174,7 @@ struct StoryPanel {
     case .pods:
       let hasServices = outcome.labelValues(.service, of: .readyCapacity).count > 1
       return "Running pods\(hasServices ? " of the worst service" : "")"
+    case .deployments: return "Time in which a change can be deployed"
     case .members: return "Time in which etcd's members keep up"
     case .delay(let metric): return metric.entry.title.capitalizedFirst
     case .latency:

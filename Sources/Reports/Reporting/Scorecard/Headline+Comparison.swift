@@ -19,17 +19,28 @@ extension Headline {
     for row in table.harms {
       found += names.indices.filter { table.cards[$0].isUnended(row) }.map { harm(row, $0) }
     }
-    if let row = table.harms.first {
-      // The worst harm belongs in the verdict even if all designs share it.
-      var worst = harm(row, table.worst(in: row))
-      if !found.contains(where: { $0.cause == worst.cause }) { worst.need = .requiredWithCause }
-      found.append(worst)
-    }
+    requireWorstHarm(in: &found)
     found += table.weightyDifferences.prefix(3).map { finding($0, table.worst(in: $0)) }
     return found.reduce(into: []) { kept, next in
       let known = kept.filter { $0.row == next.row }.flatMap(\.designs)
       if !known.contains(next.designs[0]) || next.need == .requiredWithCause { kept.append(next) }
     }
+  }
+
+  /// Makes sure that a short verdict has the worst harm and its cause, even if all designs share
+  /// it. It may be left out only if the first finding has the same cause.
+  private func requireWorstHarm(in found: inout [VerdictLine]) {
+    guard let row = table.harms.first else { return }
+    var worst = harm(row, table.worst(in: row))
+    let stated = found.firstIndex {
+      $0.row == row && $0.designs.contains(worst.designs[0]) && $0.cause == worst.cause
+    }
+    if let stated {
+      found[stated].need = .requiredWithCause
+      return
+    }
+    if worst.cause == nil || worst.cause != found.first?.cause { worst.need = .requiredWithCause }
+    found.append(worst)
   }
 
   /// The first finding, which names the winners. Without any, it has the worst figure.
@@ -84,6 +95,11 @@ extension Headline {
     // The lag is the reason for a federation's stale reads, and stands for them.
     var rows = ranking.prices.filter { !lags || $0.measured?.quantity != .staleReads }
     if lags, !outcomes[loser].sharesNothing { rows.append(.lagMedian) }
+    // The sentence on the usual lag gives a peak of a second or more, but not a lesser slowdown.
+    let (slowedLag, card) = (ScoreRow.of(.lag, .fault), table.cards[winner])
+    if rows.contains(.lagMedian), lags, card.showsHarm(slowedLag), !card.showsHarm(.lagLongest) {
+      rows.append(slowedLag)
+    }
     if isDearer { rows.append(.cost) }
     rows += ranking.localPrices
     var found = isolatedDesigns.filter(ranking.winners.contains).prefix(1).map {

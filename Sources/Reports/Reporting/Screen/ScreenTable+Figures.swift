@@ -49,7 +49,7 @@ extension ScreenTable {
         )
       else { return Span("-", .faint) }
       let isHarm = card.harmfulChanges(in: row).contains { $0.figure == figure }
-      return Span(row.texts(ofFigures: [figure])[0], isHarm ? .harm : .plain)
+      return Span(row.texts(ofFigures: [figure], as: .compactCell)[0], isHarm ? .harm : .plain)
     }
     // Other regions may send other kinds of request.
     var placed = change.figure

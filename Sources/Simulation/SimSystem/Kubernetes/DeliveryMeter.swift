@@ -32,6 +32,8 @@ struct DeliveryMeter: Sendable {
   /// The time in which no cluster, and in which not every cluster and region, could be reached.
   private var whole: BlockedTime = BlockedTime()
   private var partly: BlockedTime = BlockedTime()
+  /// The periods in which no cluster could be reached.
+  private var outages: [ExpectRule.Window] = []
   /// The clusters that were lost as a whole, and have not been able to deploy since.
   private var lost: [ClusterID] = []
   /// The highest weights of the clusters that no change could reach, and that had a bad version.
@@ -115,10 +117,21 @@ struct DeliveryMeter: Sendable {
       context.engine.emit(.count(.deployPartlyBlockedBy, partialCause, 1_000_000_000))
     }
     guard let first = main, let labels = cause else { return [] }
-    if whole.current > 0 { context.engine.emit(.count(.deployBlockedBy, labels, 1_000_000_000)) }
+    if whole.current > 0 {
+      context.engine.emit(.count(.deployBlockedBy, labels, 1_000_000_000))
+      recordOutage(at: context.now)
+    }
     return blocked.map { target in
       (target.index, (found.first { $0.cluster == target.cluster } ?? first).blocker)
     }
+  }
+
+  /// Begins a period of `outages`, or extends the last one, with the second from `now`.
+  private mutating func recordOutage(at now: SimTime) {
+    precondition(whole.current > 0, "deployments are not blocked")
+    let end = (now + .seconds(1)).nanoseconds
+    if whole.current > 1_000_000_000 { outages.removeLast() }
+    outages.append(ExpectRule.Window(from: end - whole.current, to: end))
   }
 
   /// Returns the clusters whose waves of a rollout would wait for one of the `closed` clusters.
@@ -167,6 +180,7 @@ struct DeliveryMeter: Sendable {
       engine.emit(.count(.stillBlockedBy, cause.with(outage: parts), 1))
       engine.emit(.count(.unrecovered, Labels.none.with(kind: metric.rawValue), time.current))
     }
+    engine.emit(.custom(Downtime(metric: .deployBlocked, labels: .none, periods: outages)))
     for (kind, weight) in [("controlPlane", mostBlocked), ("rollout", mostDefective)] {
       engine.emit(
         .count(.blastRadius, engine.plan.labels(kind: kind), Int64(weight * 1_000_000 / total)))
