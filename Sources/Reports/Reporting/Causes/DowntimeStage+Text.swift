@@ -87,17 +87,21 @@ extension DowntimeStage {
     case .rejected: return RootCause(error: facts.mainError ?? "various")
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
       return RootCause("the pause until the clients' next request", nil)
-    default:
-      if let error = facts.mainError, error.contains("database space exceeded") {
-        return RootCause(error: error)
-      }
-      let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: downtime / 4)
-      if let queue { return queue.cause }
-      if hasTimedOut {
-        return RootCause("requests that take longer than the clients wait", timeout)
-      }
-      return settings[.faultRTT] == nil ? RootCause("slow responses", nil) : .slowLink
+    default: return Self.causeOfSlowRequests(in: facts, downtime: downtime, timeout: timeout)
     }
   }
 
+  /// Returns why requests take long while nothing else blocks them. `timeout` is nil unless some of
+  /// them have timed out.
+  private static func causeOfSlowRequests(
+    in facts: ClientExperience, downtime: Int64, timeout: Setting?
+  ) -> RootCause {
+    if let error = facts.mainError, error.contains("database space exceeded") {
+      return RootCause(error: error)
+    }
+    let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: downtime / 4)
+    if let queue { return queue.cause }
+    if let timeout { return RootCause("requests that take longer than the clients wait", timeout) }
+    return facts.outcome.settings[.faultRTT] == nil ? RootCause("slow responses", nil) : .slowLink
+  }
 }
