@@ -127,14 +127,25 @@ final class DesignSweepTests: XCTestCase {
     }
   }
 
-  func testOnlyTheLinksThatVaryAreCountedAsRoundTrips() throws {
+  func testRoundTripsAreNotCountedIfOnlyOneLinkVaries() throws {
     try LongRun.require()
     try withDesigns { _, files in
-      let link = #"links=[{"between": ["b", "c"], "rtt": "80ms"}]"#
-      let options = ["--set", link, "--vary", "links.0.rtt=80ms,120ms,160ms", "--seeds", "1"]
-      let text = output(["sweep", files[0], files[2]] + options).replacing(/\s+/, with: " ")
-      XCTAssertTrue(text.contains("In wide, the median write latency stays at about"), text)
-      XCTAssertFalse(text.contains("no round trip"), text)
+      // No write uses the first link. Those from c use the second, and that from a to b too.
+      for (ends, trend) in [(#""b", "c""#, "stays at about"), (#""a", "c""#, "rises from")] {
+        let link = #"links=[{"between": [\#(ends)], "rtt": "80ms"}]"#
+        let options = ["--set", link, "--vary", "links.0.rtt=80ms,300ms", "--seeds", "1"]
+        let text = output(["sweep", files[0]] + options).replacing(/\s+/, with: " ")
+        XCTAssertTrue(text.contains("The median write latency \(trend)"), text)
+        XCTAssertFalse(text.contains("each write costs"), text)
+      }
+    }
+  }
+
+  func testTheLagMovesWithTheHubAlthoughEachRegionPoolsTwoSources() throws {
+    try LongRun.require()
+    try withDesigns { _, files in
+      let options = ["--set", "strategy=broker", "--vary", "hub=a,b,c", "--seeds", "1"]
+      XCTAssertEqual(try charted(["sweep", files[1]] + options), ["lagMedian"])
     }
   }
 

@@ -102,6 +102,8 @@ extension DowntimeStage {
     let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: downtime / 4)
     if let queue { return queue.cause }
     if let timeout { return RootCause("requests that take longer than the clients wait", timeout) }
-    return facts.outcome.settings[.faultRTT] == nil ? RootCause("slow responses", nil) : .slowLink
+    let isOnlyFault = facts.outcome.faults.count == 1 && facts.outcome.steps.isEmpty
+    if isOnlyFault, facts.outcome.settings[.faultRTT] != nil { return .slowLink }
+    return RootCause("slow responses", nil)
   }
 }

@@ -62,7 +62,7 @@ extension StoryChart {
   /// Returns the time in which a member that is still catching up has kept up with its cluster; nil
   /// unless `figure`, the length of that catch-up, has been cut short. The member fell behind with
   /// the fault or step at whose end its catch-up began.
-  static func timeInStep(before figure: ScoreFigure, in run: SeedResult) -> SeriesRecord? {
+  static func timeUpToDate(before figure: ScoreFigure, in run: SeedResult) -> SeriesRecord? {
     guard figure.isUnrecovered, let age = figure.value else { return nil }
     let start = run.endTime &- age
     let causes = run.timeline.filter { event in

@@ -137,7 +137,7 @@ struct StoryPanel {
       // A result does not say when a finished catch-up took place, so designs cannot be compared.
       guard designs.count == 1, let figure, figure.worstRun == designs[0].card.shownRun
       else { return [] }
-      return [StoryChart.timeInStep(before: figure, in: run)].compactMap(\.self)
+      return [StoryChart.timeUpToDate(before: figure, in: run)].compactMap(\.self)
     case .latency:
       let all = StoryChart.latencies(of: latencyMetric, statistic, in: run)
       let harmed = figure?.filter[.region]

@@ -161,8 +161,9 @@ extension ScorecardTable {
     let isByService = all.contains { $0.own.filter[.load] != nil }
     if !isByService, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
     guard quantity.isRequest else {
-      let best = cards[rival].figure(row, at: worst.place)
-      return best.flatMap { $0.value ?? .max < worst.value ?? 0 ? (worst, $0, rival) : nil }
+      guard let best = cards[rival].figure(row, at: worst.place) else { return nil }
+      let isLower = best.value ?? .max < worst.value ?? 0
+      return isLower ? (worst, best, rival) : nil
     }
     func excess(_ pair: (own: ScoreFigure, best: ScoreFigure)) -> Int64 {
       (pair.own.value ?? 0) &- (pair.best.value ?? .max)

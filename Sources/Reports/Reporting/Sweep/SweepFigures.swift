@@ -85,9 +85,11 @@ struct SweepFigures {
   /// serve a sweep in which the scorecard does not move.
   private var movingMeasures: [Measure] {
     let outcomes = report.points.map(\.outcome)
-    // The scorecard has already judged the latencies, the failures, stale reads and traffic.
+    // The scorecard has already judged the latencies, the failures, stale reads and traffic. Its
+    // lag covers missing copies, unless they are merely in flight.
     let judged: [Metric] = [
       .okRatio, .operationsFailed, .outage, .unavailable, .staleReadRatio, .wanBytes,
+      .federationUnseen,
     ]
     let candidates = Measure.standard.filter { measure in
       measure.metric.entry.kind == .scalar && !judged.contains(measure.metric)
@@ -108,10 +110,10 @@ struct SweepFigures {
     let whole = table(Array(cards.indices))
     let fallback = whole.harms.first ?? whole.latencies.first ?? .lagMedian
     let main = moving.first ?? fallback
-    let isMixed = report.designs.indices.contains {
+    let someDesignLacksLag = report.designs.indices.contains {
       !table(indexes(of: $0)).hasFigure(in: .lagMedian)
     }
-    let showsTrade = main.isUsualDelay && (isMixed || variesDistance)
+    let showsTrade = main.isUsualDelay && (someDesignLacksLag || variesDistance)
     let lines = report.designs.indices.flatMap { design -> [(design: Int, row: ScoreRow)] in
       let own = table(indexes(of: design))
       var rows = [own.hasFigure(in: main) ? main : own.substitute(for: main, among: whole)]
@@ -220,11 +222,21 @@ extension ScorecardTable {
   /// Returns whether some scorecard is clearly worse in `row` than another. The scorecards are of
   /// one design with the same seeds.
   fileprivate func differs(in row: ScoreRow) -> Bool {
-    let figures = cards.compactMap { $0[row] }
-    guard let low = figures.min(by: { $0.bound ?? .max < $1.bound ?? .max }),
-      let high = figures.reduce(nil, ScoreFigure.worse)
+    let figures = cards.indices.compactMap { index in
+      cards[index][row].map { (index: index, figure: $0) }
+    }
+    let worst = figures.map(\.figure).reduce(nil, ScoreFigure.worse)
+    guard let low = figures.min(by: { $0.figure.bound ?? .max < $1.figure.bound ?? .max }),
+      let high = figures.first(where: { $0.figure == worst })
     else { return false }
-    return row.isClearlyWorse(figure: high, than: low, isConfirmed: true)
+    func isClear(_ own: ScoreFigure, _ best: ScoreFigure) -> Bool {
+      row.isClearlyWorse(figure: own, than: best, isConfirmed: true)
+    }
+    if isClear(high.figure, low.figure) { return true }
+    // A region's median lag pools near and far sources, which makes its sampling error large.
+    let exceedsMargin = row.isClearlyWorse(high.figure.bound, than: low.figure.bound)
+    return row == .lagMedian && exceedsMargin
+      && pairs(of: high.index, and: low.index, in: row).contains { isClear($0.own, $0.best) }
   }
 
   /// Returns whether the scorecards differ in `row`, and no other row says the same.

@@ -149,8 +149,10 @@ struct SweepVerdict {
     return sentence(about: Curve(figure: figure, condition: nil, rows: rows), clause)
   }
 
-  /// Returns the round trip at each of `rows` of the link that changes most; nil if none changes.
+  /// Returns the round trip at each of `rows` of the link that changes most; nil unless every link
+  /// changes, because a slope cannot count the trips over one that keeps its length.
   private func roundTrips(at rows: [Row]) -> [Double]? {
+    guard changesEveryLink(rows) else { return nil }
     let matrices = rows.map { Array(points[index(of: $0)].outcome.roundTrips.joined()) }
     guard let first = matrices.first, let last = matrices.last, first != last,
       matrices.allSatisfy({ $0.count == first.count }),
@@ -183,11 +185,10 @@ struct SweepVerdict {
     let isStraight = zip(trips, times).allSatisfy { trip, time in
       abs(times[0] + slope * (trip - trips[0]) - time) <= tolerance
     }
-    let isAllOfIt = slope * trips[last] > 0.75 * times[last]
-    // The slope does not count the trips over links that keep their length.
-    guard isStraight, slope > -0.15, isAllOfIt || changesEveryLink(rows) else { return nil }
+    guard isStraight, slope > -0.15 else { return nil }
     let count = Self.words(forRoundTrips: slope)
     guard measured.quantity.isRequest else {
+      let isAllOfIt = slope * trips[last] > 0.75 * times[last]
       return measured.quantity == .lag && isAllOfIt
         ? "other regions see a change \(count) later" : "\(subject(of: column)) includes \(count)"
     }
@@ -276,9 +277,7 @@ struct SweepVerdict {
 
   /// Returns the clause on a stretched cluster that withstands all round trips of the sweep.
   private func outlook(of curve: Curve) -> String? {
-    guard roundTrips(at: curve.rows) != nil, changesEveryLink(curve.rows),
-      let last = curve.rows.last
-    else { return nil }
+    guard roundTrips(at: curve.rows) != nil, let last = curve.rows.last else { return nil }
     let point = index(of: last)
     guard AverageWrite(points[point].outcome, cards[point])?.isStretched == true else { return nil }
     return "etcd's elections still settle at \(place(last))"
