@@ -128,7 +128,7 @@ final class SwarmTests: XCTestCase {
     for seed: UInt64 in [1, 2, 3, 1_508_159_136_711_159] {
       let trial = FederationCheck.Source().plainTrial(seed: seed, FederationCheck.configuration)
       var world = try World(
-        FederatedCluster.self, trial, options: options,
+        FederationUnderTest.self, trial, options: options,
         observer: BothObservers(
           ObjectInvariants(trial, options), ServiceInvariants(trial, options)))
       XCTAssertEqual(world.run().verdict, .pass, "seed \(seed)")

@@ -23,18 +23,29 @@ public enum FederationCheck {
     return configuration
   }
 
-  public static func trial(seed: UInt64) -> Trial { Source().trial(seed: seed, configuration) }
+  public static func trial(seed: UInt64, _ configuration: SimulationConfiguration = configuration)
+    -> Trial
+  {
+    Source().trial(seed: seed, configuration)
+  }
 
   public static func runner(
     _ options: FederationOptions, _ configuration: SimulationConfiguration = configuration
   ) -> TrialRunner {
-    TrialRunner.of(FederatedCluster.self, options: options, configuration) { trial in
-      BothObservers(
-        BothObservers(ObjectInvariants(trial, options), ServiceInvariants(trial, options)),
-        BothObservers(
-          BothObservers(WorkInvariants(trial, options), DelayInvariants(trial, options)),
-          ReadinessInvariants(trial, options)))
+    let runner = TrialRunner.of(FederationUnderTest.self, options: options, configuration) {
+      observer(of: $0, options)
     }
+    // Saved failures know the subject by this name.
+    return runner.named("FederatedCluster")
+  }
+
+  /// Returns the observer that checks all invariants of the federation in `trial`.
+  public static func observer(of trial: Trial, _ options: FederationOptions) -> some WorldObserver {
+    BothObservers(
+      BothObservers(ObjectInvariants(trial, options), ServiceInvariants(trial, options)),
+      BothObservers(
+        BothObservers(WorkInvariants(trial, options), DelayInvariants(trial, options)),
+        ReadinessInvariants(trial, options)))
   }
 
   struct Source: TrialSource {

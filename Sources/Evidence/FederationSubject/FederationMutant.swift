@@ -6,7 +6,7 @@ import FedsimSimKernel
 /// A bug that `fedsim check --federation` injects, to show that the invariant checks find it.
 ///
 /// A mutant changes the agents' settings (`inject`), wraps their steps (`agentBug`), or alters
-/// their inputs and outputs in `FederatedCluster`.
+/// their inputs and outputs in `FederationUnderTest`.
 public enum FederationMutant: String, CaseIterable, Sendable {
   case forgetfulGossip, gullibleGossip, gulliblePush
   case naiveMirror, mirrorKeepsUnlisted, mirrorStopsWhenGone, mirrorRunsAhead

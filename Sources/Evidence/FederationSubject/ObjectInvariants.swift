@@ -5,7 +5,7 @@ import FedsimSimKernel
 
 /// What clusters show of the objects of others (F1, F2, F4, F9, F10 and F21), and for how long they
 /// have these (F13); whether deletions end, and take no more than they should (F14 and F15); what a
-/// hub writes in its books (K1, K2 and K4). Watches `FederatedCluster`.
+/// hub writes in its books (K1, K2 and K4). Watches `FederationUnderTest`.
 public struct ObjectInvariants: WorldObserver {
   /// A version of an object; nil for its deletion.
   private typealias Version = Int64?

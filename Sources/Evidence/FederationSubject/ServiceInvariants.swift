@@ -3,7 +3,7 @@ import FedsimHostileWorld
 import FedsimSimKernel
 
 /// F6, F7 and F16: what clusters answer to who asks for a service.
-/// Watches `FederatedCluster`.
+/// Watches `FederationUnderTest`.
 public struct ServiceInvariants: WorldObserver {
   public private(set) var finding: Finding?
   /// Times that a cluster that was gone was left out, and that all agreed on the import.

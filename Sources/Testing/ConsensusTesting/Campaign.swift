@@ -44,11 +44,13 @@ struct Campaign {
       return try finish()
     }
     for (file, fixture) in try store?.fixtures(of: site.name) ?? [] {
-      if fixture.suits(configuration.drawnMembers) {
-        try replay(fixture.trial, file: file, repeats: false)
-      } else {
+      if !fixture.suits(configuration.drawnMembers) {
         Surroundings.announce(
           "\(site.key): skipping \(file), which is not for \(configuration.drawnMembers) members")
+      } else if configuration.regions?.allows(fixture.trial.network) == false {
+        Surroundings.announce("\(site.key): skipping \(file), which is for other regions")
+      } else {
+        try replay(fixture.trial, file: file, repeats: false)
       }
     }
     if let seed = left {
@@ -57,7 +59,7 @@ struct Campaign {
           + "first; the trial is saved in \(unfinished.path)"
       )
       try run(seed: seed, repeats: false)
-      summary.runs -= 1
+      (summary.runs, summary.calmRuns) = (0, 0)
     }
     let seeds = SweepSeeds(test: site.key, fresh: surroundings.fresh)
     if let fresh = surroundings.fresh {
@@ -65,13 +67,21 @@ struct Campaign {
     }
     let (interval, shard) = (max(1, configuration.determinismInterval), surroundings.shard)
     let numbers = (0..<(surroundings.runs ?? runs)).filter { $0 % shard.count == shard.index }
-    waiting = ArraySlice(numbers.map { (number: $0, seed: seeds.seed(ofRun: $0)) })
+    for number in numbers {
+      let seed = seeds.seed(ofRun: number)
+      // The calm trial comes first, so that a failure which needs no fault is shown without any.
+      if number.isMultiple(of: CalmTrials.interval), CalmTrials.areNeeded(by: configuration) {
+        waiting.append((number, CalmTrials.seed(before: seed)))
+      }
+      waiting.append((number, seed))
+    }
+    let total = waiting.count
     while !waiting.isEmpty, undecidedInARow < Self.patience {
       let alike = waiting.prefix(Self.togetherness).prefix { $0.number % interval > 0 }
       let next = alike.isEmpty ? waiting.prefix(1) : alike
-      guarded.progress.position = (numbers.count - waiting.count + 1, numbers.count)
+      guarded.progress.position = (total - waiting.count + 1, total)
       for run in try guarded.run(next.map(\.seed), draw: draw()) {
-        guarded.progress.position = (numbers.count - waiting.count + 1, numbers.count)
+        guarded.progress.position = (total - waiting.count + 1, total)
         waiting.removeFirst()
         try settle(run, file: nil, repeats: alike.isEmpty)
       }
@@ -86,8 +96,7 @@ struct Campaign {
   private func draw() -> (UInt64) -> Trial {
     { [configuration, unfinished, surroundings, site] seed in
       if surroundings.announces { Surroundings.announce("\(site.key): seed \(seed)") }
-      let source = configuration.source ?? DefaultTrialSource()
-      let trial = configuration.restricting(source.trial(seed: seed, configuration))
+      let trial = configuration.trial(seed: seed)
       unfinished.write(trial)
       return trial
     }
@@ -109,16 +118,16 @@ struct Campaign {
       }
     }
     // By default everything is asked for that a subject can show.
-    let asked =
-      configuration.checks == .all ? [] : configuration.checks.subtracting(.referenceModel)
-    if summary.runs > 0, let gaps = summary.uncheckedDescription(of: asked) {
+    let isDefault = configuration.checks == configuration.defaults.checks
+    let asked = isDefault ? [] : configuration.checks.subtracting(.referenceModel)
+    if summary.runs + summary.calmRuns > 0, let gaps = summary.uncheckedDescription(of: asked) {
       Surroundings.announce("\(site.key): \(gaps)")
     }
   }
 
   /// Whether no call of a client had an effect, though it could and should have had.
   private var isUntested: Bool {
-    let all = summary.runs + summary.fixtures
+    let all = summary.allRuns
     // A share of few runs may be empty.
     guard all > 0 else { return surroundings.shard.count == 1 }
     guard !summary.hadEffect, summary.unavailable < all else { return false }
@@ -146,7 +155,14 @@ struct Campaign {
   /// Takes a run into account; throws if it failed.
   private mutating func settle(_ run: CheckedRun, file: String?, repeats: Bool) throws {
     let result = run.result
-    if file == nil { summary.runs += 1 } else { summary.fixtures += 1 }
+    if file != nil {
+      summary.fixtures += 1
+    } else if CalmTrials.includes(run.seed, configuration) {
+      summary.calmRuns += 1
+      summary.latencies.add(result, of: run.trial)
+    } else {
+      summary.runs += 1
+    }
     summary.add(run, configuration)
     undecidedInARow = result.mostFrequentEvents == nil ? 0 : undecidedInARow + 1
     switch result.verdict {
@@ -192,13 +208,15 @@ extension Campaign {
     if let old = first.fixture, old != kept { store?.remove(old) }
     let tracePath = keepTrace(of: investigation.example)
     if run.trap?.isHang == false, !waiting.isEmpty {
-      investigation.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw())
+      let before = summary.runs + summary.calmRuns - 1
+      investigation.countTraps(in: waiting.map(\.seed), before: before, draw: draw())
     }
     var example = investigation.example
     example.fixture = kept
     example.tracePath = tracePath
     example.hasUserInvariants = runner.hasUserInvariants
     example.downLimit = configuration.downLimit
+    example.electionTimeout = configuration.prepared?.timescale
     return example
   }
 

@@ -23,6 +23,8 @@ public struct Counterexample: Error, CustomStringConvertible {
   /// The test's limit on down nodes.
   var downLimit: DownLimit?
   var hasUserInvariants: Bool = false
+  /// The subject's election timeout, if the library knows it.
+  var electionTimeout: SimDuration?
 
   public init(
     finding: Finding, trial: Trial, result: RunResult, site: TestSite, fixture: String? = nil,

@@ -21,8 +21,9 @@ public struct FailureReport {
     lines += details.flatMap { Fold.lines($0, most: isUserInvariant ? 6 : 3) }
     lines += reproduction
     lines += example.remarks.flatMap { Fold.lines("note      " + $0, most: 3) }
-    lines += advice.flatMap { Fold.lines("note      " + $0, most: 4) }
+    lines += advice.flatMap { Fold.lines("note      " + $0, most: 7) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
+    lines += network.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
     lines += story(height: min(30, max(8, 50 - lines.count)))
     return lines.joined(separator: "\n")
@@ -38,6 +39,7 @@ public struct FailureReport {
   /// The settings that help if the protocol is correct, but makes other assumptions than Raft.
   private var advice: [String] {
     guard isTest else { return [] }
+    if let note = distanceNote { return [note] }
     var notes: [String] = []
     if Self.raftRules.contains(finding.invariant) {
       notes.append(
@@ -64,6 +66,34 @@ public struct FailureReport {
       )
     }
     return notes
+  }
+
+  /// Explains a lack of progress by the time that a vote takes; nil if that is short enough.
+  private var distanceNote: String? {
+    let (counts, network) = (example.result.counts, NetworkDescription(example.trial))
+    guard finding.kind == .liveness, counts.probedRuns > 0, let quorum = network.fastestQuorum
+    else { return nil }
+    let outcome = counts.leaderChanges == 0 ? "no leader was ever elected: " : ""
+    let need = outcome + "the nearest quorum needs \(quorum)"
+    guard let timeout = example.electionTimeout else {
+      let isFar = example.trial.network.regionNames != nil
+      return isFar && !outcome.isEmpty ? need + "; check that your election timeout is longer" : nil
+    }
+    // A candidate and a voter each sync their vote.
+    guard timeout < network.longestRoundTrip + network.sync * 2 else { return nil }
+    return need + ", the longest one takes \(network.longestRoundTrip.roundedText) and a sync "
+      + "\(network.sync.roundedText), but the election timeout is only \(timeout.text); members "
+      + "time out before responses arrive, so raise electionTimeout to about ten round trips"
+  }
+
+  /// The regions if the test has named them, and all delays if a latency limit was exceeded.
+  private var network: [String] {
+    let isLate = [TimeLimit.requestLatency, .replicationLag].contains {
+      $0.code == finding.invariant
+    }
+    guard isLate || example.trial.network.regionNames != nil else { return [] }
+    let description = NetworkDescription(example.trial)
+    return [description.placement] + description.roundTrips + (isLate ? [description.delays] : [])
   }
 
   /// The invariants that correct protocols of other kinds are known to break.
@@ -249,8 +279,8 @@ public struct FailureReport {
     let event = trace[end.cause - 1]
     let place = event.node.map { "\($0)" } ?? event.client.map { "c\($0)" } ?? "simulator"
     let peer = event.peer.map { " from \($0)" } ?? ""
-    let text =
-      "\(place) \(event.kind.rawValue)" + (event.text.isEmpty ? "" : " \(event.text)") + peer
+    let action = event.kind.rawValue + (event.text.isEmpty ? "" : " \(event.text)") + peer
+    let text = "\(place) " + (event.isQueuedEvent ? "handles the queued \(event.detail)" : action)
     return "  " + event.time.seconds(decimals: 3) + " ! \(finding.invariant): \(text)".prefix(70)
   }
 }

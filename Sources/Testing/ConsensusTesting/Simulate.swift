@@ -32,14 +32,13 @@
 /// trials and share their fixtures; a helper that several tests call should hand on their
 /// `#function`.
 @inlinable @discardableResult public func simulate<Node: SimulatedNode>(
-  _ subject: Node.Type, options: Node.Options, runs: Int = SimulationConfiguration.defaultRuns,
+  _ subject: Node.Type, options: Node.Options,
+  runs: Int = SimulationConfiguration.runs(for: Node.self),
   invariants: [ClusterInvariant<Node>] = [],
   function: String = #function, fileID: String = #fileID, filePath: String = #filePath,
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
-  var configuration = SimulationConfiguration()
-  configuration.handlesDiskErrors = Node.handlesDiskErrors
-  configure(&configuration)
+  let configuration = try SimulationConfiguration.of(subject, options: options, configure)
   return try simulate(
     TrialRunner.of(subject, options: options, configuration, invariants: invariants), runs: runs,
     configuration,
@@ -56,9 +55,7 @@
   function: String = #function, fileID: String = #fileID, filePath: String = #filePath,
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
-  var configuration = SimulationConfiguration()
-  configuration.handlesDiskErrors = Node.handlesDiskErrors
-  configure(&configuration)
+  let configuration = try SimulationConfiguration.of(subject, options: options, configure)
   return try replay(
     TrialRunner.of(subject, options: options, configuration, invariants: invariants),
     fixture: fixture, configuration,

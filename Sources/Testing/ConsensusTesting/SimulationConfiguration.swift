@@ -3,6 +3,10 @@
 public struct SimulationConfiguration: Sendable {
   /// The cluster sizes; odd ones are drawn more often.
   public var members: ClosedRange<Int> = 3...5
+  /// The regions in which the nodes and their clients are placed in turn; nil for one to three
+  /// unnamed ones with short round trips. Unless you set them, `members`, `duration`,
+  /// `recoveryLimit`, `timescale` and `load.timeout` grow to suit the regions.
+  public var regions: TrialRegions?
   /// The number of extra nodes that run but are not in `io.members`.
   public var spares = 0
   /// The operator's commands, with which the default trials change the members. Such trials have
@@ -26,8 +30,8 @@ public struct SimulationConfiguration: Sendable {
   /// whose log differs from its leader's, it is extended up to five times its length.
   public var recoveryLimit: SimDuration = .seconds(30)
   /// The time after which the subject suspects a silent node, such as its election timeout. Faults
-  /// are drawn from a twentieth of it to ten times as long, and links are at least ten times
-  /// faster.
+  /// are drawn from a twentieth of it to ten times as long, and without `regions`, links are at
+  /// least ten times faster.
   public var timescale: SimDuration = .milliseconds(300)
   /// The number of clients, apart from readers. There are no readers with `1...1`, without gets, or
   /// with a `historyCheck`.
@@ -59,10 +63,11 @@ public struct SimulationConfiguration: Sendable {
   /// The number of excess messages on one link at which a test fails with a message storm; nil to
   /// allow storms. A link may carry 1,000 messages per `timescale` and four per client request.
   public var messageStormLimit: Int? = 5_000
-  /// Your election timing, from which the limits of L3 to L5 follow; it needs a probe. With nil,
-  /// recovery requires only that clients are served.
+  /// A closure that returns your election timing in a trial, from which the limits of L3 to L5
+  /// follow; it needs a probe. With nil, recovery requires only that clients are served.
   public var electionDeadline: (@Sendable (Trial) -> ElectionDeadline)?
-  /// The time limits that the protocol meets while no fault is active; nil for none.
+  /// A closure that returns the time limits which the protocol meets in a trial while no fault is
+  /// active; nil for none.
   public var steadyStateLimits: (@Sendable (Trial) -> SteadyStateLimits)?
   /// The clock drift, in parts per million, up to which leader leases (`probe.leaseEnd`) must not
   /// overlap.
@@ -92,6 +97,8 @@ public struct SimulationConfiguration: Sendable {
   public var fixtures: FixtureFolder = .besideTest
   /// A check of your own on the clients' history, such as one with a model for custom operations.
   public var historyCheck: (@Sendable ([OperationRecord]) -> Finding?)?
+  /// The configuration that a `PreparedSubject` had before the test changed it; nil for others.
+  @Indirect var prepared: SimulationConfiguration?
 
   public init() {}
 
@@ -109,6 +116,18 @@ public struct SimulationConfiguration: Sendable {
 extension SimulationConfiguration {
   /// The sizes of the clusters that its source draws, as far as that is known.
   var drawnMembers: ClosedRange<Int> { (source as? SwarmSource)?.profile.members ?? members }
+
+  /// Returns the trial of `seed`, as the source draws it and the other settings change it.
+  func trial(seed: UInt64) -> Trial {
+    let table = regions?.table(seed: seed)
+    let isCalm = CalmTrials.includes(seed, self)
+    var settings = table.map(fitted) ?? self
+    if isCalm { settings = CalmTrials.configuration(from: settings) }
+    var trial = (source ?? DefaultTrialSource()).trial(seed: seed, settings)
+    table?.place(&trial)
+    if isCalm { CalmTrials.calm(&trial, settings) }
+    return restricting(trial)
+  }
 
   /// Returns `trial` with the guarantees that the subject's storage gives.
   func restricting(_ trial: Trial) -> Trial {
@@ -149,6 +168,7 @@ extension SimulationConfiguration {
     if case .nodes(let count)? = downLimit {
       require(count >= 0, "downLimit is \(count) nodes, must be 0 or more")
     }
+    found += regionProblems
     if let profile = (source as? SwarmSource)?.profile {
       require(
         commands.isEmpty, "commands has no effect with a SwarmSource; set the profile's commands")

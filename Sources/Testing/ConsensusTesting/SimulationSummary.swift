@@ -4,6 +4,8 @@ import FedsimHostileWorld
 public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   /// The number of trials that were generated from seeds.
   public var runs = 0
+  /// The number of trials without faults that a test with `regions` or time limits has added.
+  public var calmRuns: Int = 0
   /// The number of saved failing trials that were replayed first.
   public var fixtures = 0
   /// The number of runs whose faults made progress impossible.
@@ -16,6 +18,10 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   public var uncheckedOperations = 0
   /// The checks that applied to at least one run; nil before the first run.
   private var applied: Checks?
+  /// The checks that a `PreparedSubject` must pass; nil for other subjects.
+  private var preparedChecks: Checks?
+  private var judgments: Judgments = Judgments()
+  var latencies: RegionLatencies = RegionLatencies()
   private var handlesDiskErrors = false
   private var hasTimeLimits = false
   private var servesOperators = false
@@ -28,10 +34,27 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
 
   /// The checks that never applied: they are turned off, no trial exercised them, or the subject
   /// does not report the state that they need. Includes `referenceModel`
-  /// unless a node reported a mismatch, since nodes need not make that comparison.
+  /// unless a node reported a mismatch, since nodes need not make that comparison, and
+  /// `timeLimits` if any of the `steadyStateLimits` judged nothing.
   public var unchecked: Checks {
-    Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
+    var checks = Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
+    if hasTimeLimits, !judgments.hasJudgedSteadyState { checks.insert(.timeLimits) }
+    return checks
   }
+
+  /// The number of requests that were compared with the limit `requestLatency`.
+  public var judgedRequests: Int { judgments.count(of: .requestLatency) }
+
+  /// Returns a percentile of the latency of the writes, or of the reads, that clients in `region`
+  /// sent in the calm trials; nil if none was answered. The test must set `regions`.
+  public func latency(_ percentile: LatencyPercentile, from region: String, ofReads: Bool = false)
+    -> SimDuration?
+  {
+    latencies.latency(percentile, from: region, ofReads: ofReads)
+  }
+
+  /// The number of all trials that were run.
+  var allRuns: Int { runs + calmRuns + fixtures }
 
   /// Whether the subject has a probe or notes, with which it reports its state to the checks.
   private var reportsState: Bool { counts.probedRuns > 0 || counts.noteKinds != 0 }
@@ -44,24 +67,23 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     if reportsState && servesOperators || counts.noted(.configured) { checks.insert(.membership) }
     if counts.noted(.store) { checks.insert(.store) }
     if hasTimeLimits { checks.insert(.timeLimits) }
-    return checks
+    return checks.intersection(preparedChecks ?? .all)
   }
 
   /// The situations that a protocol must handle but that occurred in no run, such as "crashes".
   public var unseen: [String] {
-    let elected = runs + fixtures
     let facts: [(String, isMissing: Bool)] = [
       ("faults", counts.faultsBegun == 0),
       ("crashes", counts.crashes == 0),
       ("writes damaged by a crash", counts.crashes > 0 && counts.writesDamaged == 0),
       ("torn writes", counts.crashes > 0 && counts.writesTorn == 0),
-      ("leader changes", counts.probedRuns > 0 && counts.leaderChanges <= elected),
+      ("leader changes", counts.probedRuns > 0 && counts.leaderChanges <= allRuns),
       ("truncated logs", counts.noted(.appended) && counts.truncations == 0),
       ("installed snapshots", counts.noted(.snapshotTaken) && counts.snapshotsInstalled == 0),
       ("successful writes", counts.writesDone == 0),
       ("reads that returned a value", counts.valuesRead == 0),
     ]
-    return facts.filter(\.isMissing).map(\.0)
+    return facts.filter(\.isMissing).map(\.0) + judgments.unseen
   }
 
   /// The faults that happened but never met a partition, such as "a pause during a partition", and
@@ -103,7 +125,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   private var unseenFaultsDescription: String {
     guard !unseenFaults.isEmpty else { return "" }
     let list = "; faults that never happened: " + unseenFaults.joined(separator: ", ")
-    guard !handlesDiskErrors, counts.syncsFailed == 0 else { return list }
+    guard !handlesDiskErrors, preparedChecks == nil, counts.syncsFailed == 0 else { return list }
     let untested = counts.writesFailed > 0 ? "failed syncs" : "failed writes and syncs"
     return list + "; \(untested) are not tested: the subject does not declare handlesDiskErrors"
   }
@@ -121,15 +143,19 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       "\(number) \(singular)\(number == 1 ? "" : ending), "
     }
     let totals: [String] = [
-      count(runs, "run"), count(fixtures, "fixture"), count(Int(clamping: events), "event"),
+      count(runs, "run"), calmRuns == 0 ? "" : count(calmRuns, "calm run"),
+      count(fixtures, "fixture"), count(Int(clamping: events), "event"),
       count(counts.faultsBegun, "fault"), count(counts.crashes, "crash", "es"),
       count(counts.writesTorn, "torn write"), count(counts.leaderChanges, "leader change"),
+    ]
+    let measurements: [String?] = [
+      rarestBugDescription, latencies.description, judgments.description,
     ]
     return totals.joined()
       + "\(counts.operationsAnswered) of \(counts.operationsCalled) operations answered"
       + (counts.operationsUnsupported == 0
         ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
-      + (rarestBugDescription.map { "; \($0)" } ?? "")
+      + measurements.compactMap { $0.map { "; \($0)" } }.joined()
       + (counts.reachedPoints.isEmpty
         ? "" : "; points reached: " + counts.reachedPoints.prefix(20).joined(separator: ", "))
       + (unseenDescription.map { "; \($0)" } ?? "")
@@ -140,9 +166,13 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       + (uncheckedDescription(of: applicable).map { "; \($0)" } ?? "")
   }
 
-  /// Describes which of `checks` and how many custom operations went unchecked; nil if none did.
+  /// Describes which of `checks`, which time limits and how many custom operations went unchecked;
+  /// nil if none did.
   func uncheckedDescription(of checks: Checks) -> String? {
-    var names = unchecked.intersection(checks).names
+    var gaps = unchecked.intersection(checks)
+    // The name of a single limit says more than that of its group.
+    if judgments.unjudged.contains(where: { $0 != .electionDeadline }) { gaps.remove(.timeLimits) }
+    var names = gaps.names + judgments.unjudged.map(\.rawValue)
     if uncheckedOperations > 0 {
       names.append(
         "\(uncheckedOperations) of \(customServed) custom operations (no model checked them)")
@@ -161,7 +191,11 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     disabledInvariants = configuration.disabledInvariants
     hasCommands = !configuration.commands.isEmpty
     hasTimeLimits = configuration.steadyStateLimits != nil
+    preparedChecks = configuration.prepared?.checks
     counts.add(run.result.counts)
+    judgments.add(run, configuration)
+    // The reference store is the model of a prepared subject's custom operations.
+    let hasStoreModel = preparedChecks != nil && configuration.checks.contains(.store)
     var inapplicable = Checks.linearizable
     for call in run.result.history where call.command != .openSession {
       let isCustom = if case .custom = call.command { true } else { false }
@@ -175,7 +209,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
         || run.modelled?.contains(call.id) ?? (configuration.historyCheck != nil)
       {
         inapplicable = []
-      } else if isCustom {
+      } else if isCustom, !hasStoreModel {
         uncheckedOperations += 1
       }
     }
@@ -212,7 +246,7 @@ public struct UntestedSubject: Error, CustomStringConvertible {
 
   public var description: String {
     let prefix = "\(site.fileID):\(site.line): nothing was tested: "
-    guard summary.runs + summary.fixtures > 0 else { return prefix + "no trials were run" }
+    guard summary.allRuns > 0 else { return prefix + "no trials were run" }
     let counts = summary.counts
     guard counts.operationsCalled > 0 else { return prefix + "no client sent a request" }
     return prefix

@@ -23,6 +23,7 @@ public struct TrialRunner {
     _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration,
     invariants: [ClusterInvariant<Node>] = []
   ) -> TrialRunner {
+    if let own = prepared(options: options, configuration, invariants: invariants) { return own }
     func runner<Observer: WorldObserver>(_ observer: @escaping (Trial) -> Observer) -> TrialRunner {
       of(subject, options: options, configuration, invariants: invariants, watchedBy: observer)
     }
@@ -71,6 +72,11 @@ public struct TrialRunner {
       if !invariants.isEmpty { world.stateCheck = ClusterInvariant.check(invariants, in: trial) }
       return world.run()
     }
+  }
+
+  /// Returns this runner with another name for its subject.
+  package func named(_ subject: String) -> TrialRunner {
+    TrialRunner(judge: judge, subject: subject, hasUserInvariants: hasUserInvariants, body: body)
   }
 
   /// Runs `trial` and judges what came of it: the verdict is complete.
@@ -190,7 +196,9 @@ public struct Judge: Sendable {
     let names = clients.map { "c\($0)" }.joined(separator: ", ")
     let limit = (result.endedAt - (.zero + trial.duration)).text
     let asked = clients.compactMap { client in
-      result.askedNodes[client].map { "\nSince then, c\(client) asked \($0)." }
+      result.askedNodes[client].flatMap {
+        $0.isEmpty ? nil : "\nSince then, c\(client) asked \($0)."
+      }
     }
     let late = trial.clients.first {
       clients.contains($0.id) && result.answeredLate.contains($0.id)

@@ -23,10 +23,11 @@ struct FirstFinding: Sendable {
 
   mutating func report(
     _ pledge: ExtendedInvariant, _ site: String, at time: SimTime, _ nodes: [NodeID],
-    _ message: () -> String
+    about operations: [OperationRecord] = [], _ message: () -> String
   ) {
-    guard pledges?.contains(pledge) ?? true else { return }
+    guard !isFound, pledges?.contains(pledge) ?? true else { return }
     report(pledge.rawValue, site, at: time, nodes, message)
+    finding?.operations = operations
   }
 
   private mutating func report(

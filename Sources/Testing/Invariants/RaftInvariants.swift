@@ -62,6 +62,16 @@ public struct RaftInvariants: WorldObserver {
 
   public var finding: Finding? { found.finding }
   public var hasFinding: Bool { found.isFound }
+  /// The number of times that each of the `SteadyStateLimits` was judged.
+  public var witnesses: [Witness] {
+    [
+      TimeLimit.requestLatency.witness(timely.judged.requests),
+      TimeLimit.replicationLag.witness(timely.judged.appends),
+      TimeLimit.stepDownTime.witness(stepDowns.judged),
+      TimeLimit.leaderStickiness.witness(voteResponses.judged),
+      TimeLimit.sessionLifetime.witness(timely.judged.sessions + sessions.judged),
+    ]
+  }
   /// Highest index known to be committed, by notes.
   public var lastCommitted: UInt64 { ghost.lastCommitted }
 

@@ -63,7 +63,9 @@ final class ManualTableTests: XCTestCase {
   func testTheSettingsOfConsensusTestsAreCurrent() throws {
     func settings(of value: Any, in file: String, prefix: String = "") throws -> [[String]] {
       let source = try Repository.text(of: "Sources/Testing/\(file).swift")
-      return try Mirror(reflecting: value).children.compactMap(\.label).map { name in
+      // A wrapped property, whose label begins with an underscore, is internal.
+      let names = Mirror(reflecting: value).children.compactMap(\.label)
+      return try names.filter { !$0.hasPrefix("_") }.map { name in
         let (comment, line) = try declaration(of: "public var \(name)", in: source)
         let value = line.firstRange(of: " = ").map {
           "`\(line[$0.upperBound...].prefix { $0 != " " })`"

@@ -94,6 +94,24 @@ final class GuideTests: XCTestCase {
     }
   }
 
+  func testRaftAnswersInTime() throws {
+    let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 2) {
+      $0.regions = .roundTrips(in: .milliseconds(10) ... .milliseconds(40))
+      $0.steadyStateLimits = { _ in
+        var limits = SteadyStateLimits()
+        limits.requestLatency = .milliseconds(400)
+        return limits
+      }
+      $0.electionDeadline = { trial in
+        let oneWay = trial.network.oneWay.joined().max() ?? .zero
+        return ElectionDeadline(
+          timeout: .milliseconds(300), range: .milliseconds(300), roundTrip: oneWay * 2,
+          drain: .seconds(3))
+      }
+    }
+    XCTAssertGreaterThan(summary.judgedRequests, 0)
+  }
+
   func testCounter() throws {
     try simulate(Counter.self, options: .init(), runs: 10) {
       $0.load = ClientLoad(getWeight: 0, putWeight: 0, swapWeight: 0)

@@ -21,8 +21,8 @@ struct CheckText {
         + "\(summary.unavailable.grouped) unavailable by design",
     ]
     lines += provoked
-    if suspect.isRaft { lines += health }
-    lines += summary.witnesses.map { "          \($0.count.grouped) \($0.what)" }
+    let witnesses = summary.witnesses.map { "          \($0.count.grouped) \($0.what)" }
+    lines += suspect.isRaft ? health : witnesses
     if !unreached.isEmpty, summary.runs < 10_000 || !suspect.isRaft {
       lines += hanging("missed    no trial reached " + unreached.joined(separator: ", "))
     }

@@ -59,6 +59,8 @@ struct DiagramRows {
         "\(record.text) begins" + (detail == nil ? "" : record.node.map { " on \($0)" } ?? ""))
     case .faultEnd: addBanner(record, "\(record.text) ends")
     case .healed: addBanner(record, "recovery phase begins")
+    case .call where focus.isOfSlowRequest(record):
+      addBanner(record, "c\(record.client ?? 0) sends \(record.text)")
     case .result: addBanner(record, "c\(record.client ?? 0): \(record.text)")
     default: break
     }

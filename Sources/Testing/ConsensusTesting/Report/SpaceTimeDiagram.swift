@@ -90,7 +90,7 @@ public struct SpaceTimeDiagram {
       return rows.finished()
     }
     if finding.kind == .liveness || focus.isAboutRaftState {
-      let own = draw(past.filter { $0.client == nil })
+      let own = draw(past.filter { $0.client == nil || focus.isOfSlowRequest($0) })
       if own.count > 4 { return own }
     }
     return draw(past)

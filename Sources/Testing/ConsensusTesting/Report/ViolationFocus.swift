@@ -39,7 +39,14 @@ struct ViolationFocus {
     finding.kind == .safety && ["R", "S", "C"].contains(finding.invariant.filter(\.isLetter))
   }
 
+  /// Returns whether `record` is a step of the request that exceeded its time limit.
+  func isOfSlowRequest(_ record: TraceRecord) -> Bool {
+    finding.kind == .liveness
+      && finding.operations.contains { $0.client == record.client && $0.calledAt <= record.time }
+  }
+
   func relevance(of record: TraceRecord) -> Relevance {
+    if isOfSlowRequest(record) { return .cause }
     guard isAboutRaftState else { return .low }
     let isInvolved = record.node.map(finding.nodes.contains) ?? false
     switch record.kind {

@@ -42,6 +42,7 @@ final class TraceBuffer: @unchecked Sendable {
       case .start: ("start", "during startup")
       case .receive where last.peer == nil: ("client", "on the client request \(last.text)")
       case .receive: (last.text, "on \(last.text)" + (last.peer.map { " from \($0)" } ?? ""))
+      case .timer where last.isQueuedEvent: ("queued event", "on the queued \(last.detail)")
       case .timer: ("timer \(last.text)", "on timer \(last.text)")
       case .disk: ("disk", "on a disk result (\(last.text))")
       default: (last.kind.rawValue, "after \(last.kind.rawValue) \(last.text)")

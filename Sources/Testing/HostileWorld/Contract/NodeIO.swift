@@ -25,6 +25,8 @@ public struct NodeIO<Payload: SimPayload> {
   @usableFromInline var isRecorded = false
   /// Hears each line at once: a handler that traps has no effects.
   @usableFromInline var logListener: (@Sendable (String) -> Void)?
+  /// For the trace, the event that each node's `SyncBarrier` delivers next. Never iterated.
+  var queuedEvents: [NodeID: String] = [:]
 
   @usableFromInline init(id: NodeID, members: [NodeID]) {
     currentID = id

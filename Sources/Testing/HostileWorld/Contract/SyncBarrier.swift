@@ -60,6 +60,20 @@ import FedsimSimKernel
       default: break
       }
     }
-    if !inbox.isEmpty { io.setTimer(Self.nextEvent, after: .zero) }
+    guard !inbox.isEmpty else { return }
+    io.setTimer(Self.nextEvent, after: .zero)
+    if io.isRecorded { describeNextEvent(to: &io) }
+  }
+
+  /// Lets the trace name the queued event instead of the timer that delivers it.
+  @usableFromInline func describeNextEvent(to io: inout NodeIO<Payload>) {
+    io.queuedEvents[io.id] =
+      switch inbox.first {
+      case .message(let payload, let sender): "\(payload.kindName) from \(sender)"
+      case .timer(let key): "timer \(key.number)"
+      case .client(let request): "client request \(request.command)"
+      case .disk: "disk result"
+      case nil: nil
+      }
   }
 }

@@ -70,6 +70,9 @@ extension Trial {
     for time in times where !(0...60_000_000_000 ~= time.nanoseconds) {
       found.append("a network or disk latency is \(time.nanoseconds) ns, must be 0 to 60 s")
     }
+    if let names = network.regionNames, names.count != regions {
+      found.append("network.regionNames has \(names.count) entries for \(regions) regions")
+    }
     for region in network.regionOfNode where !(0..<regions ~= region) {
       found.append("network.regionOfNode includes \(region), but the trial has \(regions) regions")
     }

@@ -79,6 +79,9 @@ public struct NetworkPlan: Hashable, Sendable, Codable {
   public var shape: LatencyShape
   /// Whether messages of a link keep their order, as in TCP; loss is then delay.
   public var isOrdered: Bool
+  /// The name of each region; nil if the regions are arbitrary. Shrinking keeps named regions and
+  /// their distances.
+  public var regionNames: [String]?
 
   public init(
     oneWay: [[SimDuration]] = [[.microseconds(500)]], regionOfNode: [Int] = [],
@@ -102,7 +105,7 @@ public struct NetworkPlan: Hashable, Sendable, Codable {
     case oneWay = "oneWayNs"
     case regionOfNode
     case jitter = "jitterNs"
-    case shape, isOrdered
+    case shape, isOrdered, regionNames
   }
 }
 

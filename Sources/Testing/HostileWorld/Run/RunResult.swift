@@ -86,6 +86,8 @@ public struct OperationRecord: Hashable, Sendable {
   public var logIndex: UInt64?
   /// Whether the client stays with its node; see `ClientScript.isSticky`.
   @usableFromInline package var isSticky: Bool = false
+  /// The nodes to which the client has sent this request.
+  @usableFromInline package var askedNodes: NodeSet = NodeSet()
 
   public init(id: RequestID, client: Int, command: ClientCommand, calledAt: SimTime) {
     self.id = id

@@ -55,6 +55,13 @@ public struct TraceRecord: Hashable, Sendable {
 }
 
 extension TraceRecord {
+  /// The `text` of the timer that delivers an event which has waited for a blocking sync. The
+  /// record's `detail` names that event.
+  package static let queuedEvent: String = "queued"
+
+  /// Whether the record delivers an event that has waited for a blocking sync.
+  package var isQueuedEvent: Bool { kind == .timer && text == Self.queuedEvent }
+
   /// What a crash has undone, such as "lost a write to log"; empty for other records.
   package var undoneChanges: [String] {
     kind == .crash ? detail.split(separator: "; ").dropFirst().map(String.init) : []

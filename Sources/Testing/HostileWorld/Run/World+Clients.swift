@@ -77,6 +77,7 @@ extension World {
     guard let place = clients[slot].call else { return }
     let (client, record) = (clients[slot], history[place])
     clients[slot].isAsking = true
+    history[place].askedNodes.insert(client.node)
     if recorder.isOn {
       cause = recorder.add(
         .ask, at: now, node: client.node, client: client.script.id, cause: cause,

@@ -163,7 +163,11 @@ extension World {
   }
 
   @usableFromInline mutating func note(timer key: TimerKey, of node: NodeID) {
-    cause = recorder.add(.timer, at: now, node: node, "\(key.number)")
+    if key == SyncBarrier<Payload>.nextEvent, let event = io.queuedEvents[node] {
+      cause = recorder.add(.timer, at: now, node: node, TraceRecord.queuedEvent, detail: event)
+    } else {
+      cause = recorder.add(.timer, at: now, node: node, "\(key.number)")
+    }
   }
 
   // MARK: Crashes at a step

@@ -33,6 +33,8 @@ public struct LivenessInvariants: WorldObserver {
   private var firstLed: SimTime?
   /// Leaders of the core once the deadline to find one was over.
   private var lateElections = 0
+  /// Whether the core had to elect a leader after the faults, and the deadline applied to that.
+  private var hasJudgedElection: Bool = false
   private var isSettled = false
   /// Whether runs end before logs have had time to become equal.
   private var mayDiffer = false
@@ -55,6 +57,9 @@ public struct LivenessInvariants: WorldObserver {
 
   public var finding: Finding? { found.finding }
   public var hasFinding: Bool { found.isFound }
+  public var witnesses: [Witness] {
+    [TimeLimit.electionDeadline.witness(hasJudgedElection ? 1 : 0)]
+  }
 
   // MARK: Watching
 
@@ -184,11 +189,12 @@ public struct LivenessInvariants: WorldObserver {
 
   private mutating func checkLeader(_ core: NodeSet, _ time: SimTime) {
     let limit = self.limit
+    hasJudgedElection = firstLed != healedAt
     guard (firstLed ?? time) - healedAt > limit else { return }
     let roles = roles(core)
     found.report(.l3, "leader", at: time, core.nodes) {
-      "the recovered nodes had no leader \(limit.text) after their faults ended; their roles are "
-        + "\(roles)"
+      "the recovered nodes had no leader \(limit.text) after their faults ended; at the end, "
+        + "their roles are \(roles)"
     }
   }
 

@@ -27,6 +27,8 @@ struct VoteResponseChecks: Sendable {
   private var lastAppendAt: ContiguousArray<SimTime?>
   /// Nodes that are exempt from the leader stickiness check, because their timers may run fast.
   private var excused = NodeSet()
+  /// The number of vote requests that reached a node which had heard from its leader.
+  private(set) var judged: Int = 0
 
   init(loyalty: SimDuration?, nodes: Int) {
     (stickiness, self.nodes) = (loyalty, nodes)
@@ -69,6 +71,8 @@ struct VoteResponseChecks: Sendable {
     if !isNewer || request.isTransfer || !hasActiveLeader(node, ghost, at: time) {
       requests[slot].allowed |= Self.termBit(request.term)
     }
+    let hasHeardLeader = lastAppendAt[node.index] != nil && !excused.contains(node)
+    if isNewer, !request.isTransfer, hasHeardLeader { judged += 1 }
     let own = ghost.tree[voter.log.last ?? 0]
     if !isNewer || !voter.hasLog || (request.lastTerm, request.lastIndex) < (own.term, own.index) {
       requests[slot].allowedRejections += 1

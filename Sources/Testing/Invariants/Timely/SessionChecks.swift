@@ -9,6 +9,8 @@ struct SessionChecks: Sendable {
   /// The log's timestamp at each session's last use. Never iterated, because the order is not
   /// deterministic.
   private var uses: [Int64: SimTime] = [:]
+  /// The number of expired sessions that were compared with the timeout.
+  private(set) var judged: Int = 0
 
   init(timeout: SimDuration?) { self.timeout = timeout }
 
@@ -24,7 +26,9 @@ struct SessionChecks: Sendable {
       uses[session] = clock
       return
     }
-    guard let use = uses[session], clock - use < timeout else { return }
+    guard let use = uses[session] else { return }
+    judged += 1
+    guard clock - use < timeout else { return }
     found.report(.x3, "log", at: time, [node]) {
       "\(node) treated session \(session) as expired at index \(index), \((clock - use).text) "
         + "after its last use according to the log; the session timeout is \(timeout.text)"

@@ -22,6 +22,8 @@ struct SteadyStateChecks: Sendable {
 
   private let limits: SteadyStateLimits
   var calm = SteadyState()
+  /// The numbers of requests, appends and expired sessions that were compared with their limits.
+  private(set) var judged: (requests: Int, appends: Int, sessions: Int) = (0, 0, 0)
   private var leader: NodeID?
   private var hasLed = false
   /// The last time at which any node installed a snapshot from another.
@@ -96,15 +98,15 @@ struct SteadyStateChecks: Sendable {
     else { return }
     let lag = lags[i]
     if lag.target > 0 {
-      if calm.holds(at: time, after: limits.settlingTime),
-        time - max(lag.since, calm.since + limits.settlingTime) > limit
-      {
+      let isCalm = calm.holds(at: time, after: limits.settlingTime)
+      if isCalm, time - max(lag.since, calm.since + limits.settlingTime) > limit {
         return found.report(.l6, "follower", at: time, [node, leader]) {
           "\(node) lagged behind the leader \(leader) by \((time - lag.since).text) at index "
-            + "\(lag.target), although no fault was active"
+            + "\(lag.target), although no fault was active; the limit is \(limit.text)"
         }
       }
       if own.lastIndex < lag.target { return }
+      if isCalm { judged.appends += 1 }
     }
     lags[i] = Lag(target: own.lastIndex < head.lastIndex ? head.lastIndex : 0, since: time)
   }
@@ -152,20 +154,27 @@ struct SteadyStateChecks: Sendable {
     }
     guard let limit = limits.requestLatency, command.key != nil, !operation.isSticky,
       calm.holds(at: operation.calledAt, after: limits.settlingTime),
-      time - operation.calledAt > limit,
-      installedAt < operation.calledAt, isFullyAvailable(ghost)
+      installedAt < operation.calledAt, couldBeServed(operation, ghost)
     else { return }
-    found.report(.l7, command.written == nil ? "read" : "write", at: time, []) {
-      "the request '\(operation.command)' took \((time - operation.calledAt).text), although no "
-        + "fault was active"
+    guard time - operation.calledAt > limit else {
+      // A request that the client gave up before the limit shows nothing.
+      if case .answered(let reply, _) = operation.ending, reply != .unsupported {
+        judged.requests += 1
+      }
+      return
+    }
+    found.report(.l7, command.written == nil ? "read" : "write", at: time, [], about: [operation]) {
+      "the request '\(command)' of c\(operation.client) took \((time - operation.calledAt).text), "
+        + "although no fault was active; the limit is \(limit.text)"
     }
   }
 
-  /// Returns whether all nodes are members and, if the protocol elects leaders, there is a leader.
-  private func isFullyAvailable(_ ghost: Ghost) -> Bool {
+  /// Returns whether the client asked only members and, if the protocol elects leaders, there is a
+  /// leader. A spare need not respond.
+  private func couldBeServed(_ operation: OperationRecord, _ ghost: Ghost) -> Bool {
     guard leader != nil || !hasLed else { return false }
     let known = ghost.nodes[leader?.index ?? 0].configuration
-    return lags.indices.allSatisfy { known.has(NodeID($0)) }
+    return operation.askedNodes.nodes.allSatisfy { known.has($0) }
   }
 
   /// Checks that the expired session of `operation` was idle for at least its timeout (X3).
@@ -174,9 +183,11 @@ struct SteadyStateChecks: Sendable {
   ) {
     let client = operation.id.process % (ClientScript.limit + 1)
     guard let timeout = limits.sessionLifetime, calm.areClocksTrue, uses.indices.contains(client),
-      uses[client].process == operation.id.process, time - uses[client].calledAt < timeout
+      uses[client].process == operation.id.process
     else { return }
+    judged.sessions += 1
     let idleTime = time - uses[client].calledAt
+    guard idleTime < timeout else { return }
     found.report(.x3, "session", at: time, []) {
       "the session of client \(client) expired \(idleTime.text) after its last use; the session "
         + "timeout is "

@@ -13,6 +13,8 @@ struct StepDownChecks: Sendable {
   /// Nodes that are exempt from the check, because a fault may have delayed their timers.
   private var excused = NodeSet()
   private var nextCheck: SimTime
+  /// The number of times that a leader's contact with its quorum was compared with the limit.
+  private(set) var judged: Int = 0
 
   init(limit: SimDuration?, nodes: Int) {
     (self.limit, self.nodes) = (limit, nodes)
@@ -47,6 +49,7 @@ struct StepDownChecks: Sendable {
     nextCheck = time + limit / 4
     for i in 0..<nodes where ghost.nodes[i].probe?.role == .leader {
       guard time - since[i] > limit, !excused.contains(NodeID(i)) else { continue }
+      judged += 1
       let peers = (0..<nodes).filter { $0 == i || time - lastReceived[i * nodes + $0] <= limit }
       let reachable = NodeSet(peers.map { NodeID($0) })
       guard !ghost.nodes[i].configuration.hasQuorum(reachable) else { continue }

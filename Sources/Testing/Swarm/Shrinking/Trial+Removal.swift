@@ -57,8 +57,10 @@ extension Trial {
     return trial
   }
 
-  /// With the regions beyond the first `count` merged into the first.
+  /// With the regions beyond the first `count` merged into the first. Named regions stay, because
+  /// the test has asked for their distances.
   func keepingRegions(_ count: Int) -> Trial {
+    guard network.regionNames == nil else { return self }
     var trial = self
     trial.network.regionOfNode = (0..<nodes).map {
       let region = network.region(of: NodeID($0))

@@ -4,7 +4,7 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 // The pods of member clusters and the elections of controllers, in designs that track readiness.
-extension FederatedCluster {
+extension FederationUnderTest {
   /// The pods of one workload. A crash of the cluster loses them.
   struct Pods {
     /// The number of the workload's object.

@@ -8,7 +8,7 @@ import FedsimSimKernel
 /// stops the agent and keeps the committed data.
 ///
 /// Key k of its clients is the object k. Every fifth value stands for a deletion.
-public struct FederatedCluster: SimulatedNode {
+public struct FederationUnderTest: SimulatedNode, Sendable {
   public typealias Payload = AgentPayload
   public typealias Options = FederationOptions
 

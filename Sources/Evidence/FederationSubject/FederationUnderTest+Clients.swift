@@ -4,7 +4,7 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 // The actions of clients and operators.
-extension FederatedCluster {
+extension FederationUnderTest {
   /// Answers a client's get, or commits its put as a write or a deletion of the object.
   mutating func serve(_ request: ClientRequest, _ io: inout NodeIO<AgentPayload>) {
     let number: Int

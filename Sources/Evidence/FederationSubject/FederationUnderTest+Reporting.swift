@@ -4,7 +4,7 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 // The checks that run inside a cluster, and the reports that it makes to the observers.
-extension FederatedCluster {
+extension FederationUnderTest {
   /// Passes a received message to the checkers.
   mutating func checkIncoming(
     _ message: AgentMessage, from peer: NodeID, _ io: inout NodeIO<AgentPayload>

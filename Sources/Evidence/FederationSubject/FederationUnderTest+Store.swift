@@ -4,7 +4,7 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 // The cluster's store, which commits a transaction as soon as the disk has synced it.
-extension FederatedCluster {
+extension FederationUnderTest {
   /// The recipient of the result of a transaction.
   enum CommitWaiter {
     case agent(CommitToken)

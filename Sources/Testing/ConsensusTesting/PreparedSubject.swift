@@ -1,0 +1,85 @@
+/// A subject that brings its own settings and checks, as those of `ClusterTesting` do.
+package protocol PreparedSubject: SimulatedNode {
+  static var preparation: SubjectPreparation<Self> { get }
+}
+
+/// What `simulate` and `replay` do differently for a `PreparedSubject`.
+package struct SubjectPreparation<Node: SimulatedNode> {
+  package typealias RunnerFactory =
+    (Node.Options, SimulationConfiguration, [ClusterInvariant<Node>]) -> TrialRunner
+
+  /// The number of trials that a test runs by default.
+  package var runs: Int
+  /// Returns the default configuration, or throws if the options are invalid.
+  package var configuration: (Node.Options) throws(InvalidTrial) -> SimulationConfiguration
+  /// Returns the settings that the subject does not support.
+  package var problems: (SimulationConfiguration) -> [String] = { _ in [] }
+  /// Returns a runner with the subject's own observers; nil for the usual ones.
+  package var runner: RunnerFactory?
+
+  package init(
+    runs: Int,
+    configuration: @escaping (Node.Options) throws(InvalidTrial) -> SimulationConfiguration
+  ) {
+    self.runs = runs
+    self.configuration = configuration
+  }
+
+  /// The preparation of `Node`; nil if it is not a `PreparedSubject`.
+  fileprivate static var ofSubject: Self? {
+    func preparation<Subject: PreparedSubject>(of subject: Subject.Type) -> Self? {
+      subject.preparation as? Self
+    }
+    guard let subject = Node.self as? any PreparedSubject.Type else { return nil }
+    return preparation(of: subject)
+  }
+}
+
+extension SimulationConfiguration {
+  /// Returns the default configuration of `subject`, as `configure` has changed it.
+  @usableFromInline static func of<Node: SimulatedNode>(
+    _ subject: Node.Type, options: Node.Options, _ configure: (inout Self) -> Void
+  ) throws(InvalidTrial) -> Self {
+    let preparation = SubjectPreparation<Node>.ofSubject
+    let defaults = try preparation?.configuration(options)
+    var configuration = defaults ?? Self()
+    configuration.prepared = defaults
+    configuration.handlesDiskErrors = Node.handlesDiskErrors
+    configure(&configuration)
+    if let own = configuration.steadyStateLimits, let usual = defaults?.steadyStateLimits {
+      configuration.steadyStateLimits = { own($0).completed(by: usual($0)) }
+    }
+    let problems = preparation?.problems(configuration) ?? []
+    guard problems.isEmpty else { throw InvalidTrial(problems: problems) }
+    return configuration
+  }
+
+  /// Returns the number of trials that `simulate` runs by default for `subject`.
+  @usableFromInline static func runs<Node: SimulatedNode>(for subject: Node.Type) -> Int {
+    SubjectPreparation<Node>.ofSubject?.runs ?? defaultRuns
+  }
+}
+
+extension TrialRunner {
+  /// Returns the runner that a `PreparedSubject` brings; nil if it needs none.
+  @usableFromInline static func prepared<Node: SimulatedNode>(
+    options: Node.Options, _ configuration: SimulationConfiguration,
+    invariants: [ClusterInvariant<Node>]
+  ) -> TrialRunner? {
+    SubjectPreparation<Node>.ofSubject?.runner?(options, configuration, invariants)
+  }
+}
+
+extension SteadyStateLimits {
+  /// Returns these limits with those of `usual` in place of the ones that are not set.
+  fileprivate func completed(by usual: Self) -> Self {
+    var limits = self
+    let paths: [WritableKeyPath<Self, SimDuration?>] = [
+      \.requestLatency, \.replicationLag, \.sessionLifetime, \.syncLatency, \.stepDownTime,
+      \.leaderStickiness,
+    ]
+    for path in paths { limits[keyPath: path] = self[keyPath: path] ?? usual[keyPath: path] }
+    if settlingTime == Self().settlingTime { limits.settlingTime = usual.settlingTime }
+    return limits
+  }
+}
