@@ -1,10 +1,12 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
+let libraries: [String] = ["ConsensusTesting", "ClusterTesting", "ScenarioTesting"]
+
 /// Returns the module name of an internal target. SwiftPM requires target names to be unique among
 /// a package and its dependencies, so each one has a prefix that its folder omits.
 func module(_ name: String) -> String {
-  name == "ConsensusTesting" || name.hasPrefix("fedsim") ? name : "Fedsim" + name
+  libraries.contains(name) || name.hasPrefix("fedsim") ? name : "Fedsim" + name
 }
 
 func isSet(_ variable: String) -> Bool { Context.environment[variable] == "1" }
@@ -40,7 +42,7 @@ var frontendOptions: [String] = []
 /// How a target is compiled in a release build.
 enum Build {
   /// With SwiftPM's defaults, in a debug build too. This is required of `ConsensusTesting` and its
-  /// imports, because other packages compile those targets and cannot override their flags.
+  /// imports, so that testing a protocol in another package never depends on a flag.
   case standard
   /// Optimized, for code of the programs that runs for each event or each byte of a large input.
   case optimized
@@ -93,26 +95,25 @@ let linking: [LinkerSetting] =
     path: "Tests/\(name)", swiftSettings: settings(for: .optimized))
 }
 
-/// `exclude` names folders of files that tests read by their place in the repository.
-@MainActor func tests(_ name: String, needs dependencies: [String], exclude: [String] = [])
-  -> Target
-{
+/// `exclude` names folders of files that tests read by their place in the repository. Tests that
+/// run `asUser` see only what another package would.
+@MainActor func tests(
+  _ name: String, needs dependencies: [String], exclude: [String] = [], asUser: Bool = false
+) -> Target {
   .testTarget(
     name: name, dependencies: dependencies.map { .target(name: module($0)) }, exclude: exclude,
-    swiftSettings: settings(for: .optimized))
+    packageAccess: !asUser, swiftSettings: settings(for: .optimized))
 }
 
 let package = Package(
   name: "fedsim",
   platforms: [.macOS(.v15)],
-  products: [
+  products: libraries.map { .library(name: $0, targets: [$0]) } + [
     .executable(name: "fedsim", targets: ["fedsim"]),
     .executable(name: "bench", targets: ["fedsim-bench"]),
-    .library(name: "ConsensusTesting", targets: ["ConsensusTesting"]),
   ],
   targets: [
-    // Boxes for large values, a shared sort, and operations on buffers and bytes; `SimKernel`
-    // exports them.
+    // Boxes for large values, a shared sort, and operations on buffers; `SimKernel` exports them.
     library("Containers", on: "Kernel", .standard),
     // Simulated time, the event queue (`Agenda`), keyed random streams, the run digest.
     library("SimKernel", on: "Kernel", .standard, needs: ["Containers"]),
@@ -152,8 +153,7 @@ let package = Package(
     library("CSV", on: "Formats", needs: ["Containers"]),
     // A YAML parser that builds the same tree; `import` also reads large or truncated JSON with it.
     library("YAML", on: "Formats", needs: ["JSON"]),
-    // Text from terminals and web pages: removing color codes and prefixes, and finding the
-    // documents in it.
+    // Removing color codes and prefixes from pasted text, and finding the documents in it.
     library("Paste", on: "Formats"),
     // The metric declarations, evaluation of expectations, and result files.
     library("Results", on: "", .unoptimized, needs: ["JSON", "SimKernel", "Statistics"]),
@@ -172,8 +172,7 @@ let package = Package(
       ]),
     // The rows by which every design is judged, and their definitions in terms of metrics.
     library("Scorecards", on: "Reports", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
-    // The report model with its terminal, Markdown and HTML renderers; the reports of each command;
-    // export formats.
+    // The report model, its renderers, the reports of each command, and the export formats.
     library(
       "Reporting", on: "Reports", .unoptimized,
       needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans"]),
@@ -235,8 +234,7 @@ let package = Package(
       needs: ["SimKernel", "InvariantCatalogue", "KeyValue", "HostileWorld"]),
     // Generating trials from seeds, checking their coverage, and shrinking failures.
     library("Swarm", on: "Testing", .standard, needs: ["SimKernel", "HostileWorld"]),
-    // The public library for testing a protocol: simulation, replay, failure reports, fixtures, and
-    // adapters for async code and blocking storage.
+    // The public library for testing a protocol: simulation, replay, reports and adapters.
     library(
       "ConsensusTesting", on: "Testing", .standard,
       needs: ["Text", "SimKernel", "HostileWorld", "Invariants", "Swarm", "Linearizability"]),
@@ -270,18 +268,27 @@ let package = Package(
         "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
+    // The public library for testing fedsim's own etcd member and federation, on cloud regions.
+    library(
+      "ClusterTesting", on: "Libraries",
+      needs: ["ConsensusTesting", "RaftSubject", "FederationSubject", "Regions"]),
+    // The public library for running scenarios, and for properties of random ones.
+    library(
+      "ScenarioTesting", on: "Libraries", .unoptimized,
+      needs: [
+        "Text", "JSON", "SimKernel", "Regions", "Results", "Plans", "ScenarioFormat", "Experiments",
+      ]),
+
     // The search for promising layouts by quorum arithmetic.
     library("LayoutSearch", on: "Tools", needs: ["SimKernel", "Regions", "Plans"]),
-    // The changes that `--advise` tries and the judgment of their effects; the names of real flags
-    // and fields.
+    // The changes that `--advise` tries, their effects, and the names of real flags and fields.
     library(
       "Advice", on: "Tools", .unoptimized,
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
         "Federation", "LayoutSearch", "Text", "ScenarioFormat", "Reporting",
       ]),
-    // `fedsim plan` for etcd and for Kubernetes, which generates scenarios, checks their results
-    // against requirements, and reports on them.
+    // `fedsim plan`, which generates scenarios and checks their results against requirements.
     library(
       "Planning", on: "Tools", .unoptimized,
       needs: [
@@ -306,8 +313,7 @@ let package = Package(
         "Reporting",
       ]),
 
-    // The worker pool, batches of runs, shards and the cache of kept runs, independent of the
-    // command line.
+    // The worker pool, batches of runs, shards and the cache of kept runs.
     library(
       "Runner", on: "Programs", .unoptimized,
       needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
@@ -354,6 +360,9 @@ let package = Package(
     tests("ValidationTests", needs: ["Validation", "RaftText", "TestSupport"]),
     tests("SimEngineTests", needs: ["SimEngine", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
+    tests("ClusterTestingTests", needs: ["ClusterTesting", "TestSupport"]),
+    tests("ConsensusProperties", needs: ["ClusterTesting", "TestSupport"], asUser: true),
+    tests("ScenarioTestingTests", needs: ["ScenarioTesting", "TestSupport"], asUser: true),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),
     tests("ScenarioFormatTests", needs: ["ScenarioFormat", "TestSupport"], exclude: ["Fixtures"]),
     tests("ClusterImportTests", needs: ["ClusterImport", "TestSupport", "SimulationSupport"]),
@@ -367,7 +376,8 @@ let package = Package(
     tests("PagesTests", needs: ["Planning", "SimulationSupport", "TestSupport"]),
     tests("ConformanceTests", needs: ["Conformance", "TestSupport"], exclude: ["Scripts"]),
     tests(
-      "ExperimentsTests", needs: ["Experiments", "TestSupport", "SimulationSupport", "Scorecards"],
+      "ExperimentsTests",
+      needs: ["Experiments", "TestSupport", "SimulationSupport", "Scorecards", "ScenarioTesting"],
       exclude: ["testdata"]),
     tests(
       "CommandLineTests",

@@ -73,7 +73,7 @@ public struct ExpectRule: Equatable, Sendable {
   public var isRatio: Bool { versus != nil || against?.relation == .ratio }
 
   /// The unit of the limit and of the actual value.
-  var unit: Metric.Unit {
+  package var unit: Metric.Unit {
     guard case .metric(let metric, let statistic) = subject else { return .count }
     return isRatio ? .ratio : statistic == .count ? .count : metric.entry.unit
   }

@@ -1,9 +1,15 @@
 #!/usr/bin/env bash
 # Builds and tests a package that depends on this checkout through a git URL. Its targets have the
-# names that fedsim's targets would have without their prefix.
+# names that fedsim's targets would have without their prefix. It runs the README's test. With
+# --scenarios, it also runs the guide's tests of ScenarioTesting, which builds the simulator again.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 unset FEDSIM_WARNINGS_AS_ERRORS
+case "$#:${1-}" in
+  0:) products='"ConsensusTesting", "ClusterTesting"' ;;
+  1:--scenarios) products='"ConsensusTesting", "ClusterTesting", "ScenarioTesting"' ;;
+  *) echo "Usage: $0 [--scenarios]" >&2 && exit 64 ;;
+esac
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
@@ -40,6 +46,35 @@ final class DependentTests: XCTestCase {
 }
 END
 
+# Prints the Swift block number $2 of the page $1.
+example() {
+  awk -v wanted="$2" '/^```/ { inside = $0 == "```swift" && ++count == wanted; next } inside' \
+    "$root/$1"
+}
+example README.md 1 >Tests/RaftCoreTests/EtcdTests.swift
+
+if [ $# = 1 ]; then
+  cp -R "$root/scenarios" .
+  files=$(example Sources/Testing/Guide/libraries.md 2)
+  property=$(example Sources/Testing/Guide/libraries.md 3)
+  cat >Tests/RaftCoreTests/ScenarioTests.swift <<END
+import ScenarioTesting
+import Testing
+import XCTest
+
+final class ScenarioTests: XCTestCase {
+  func testFiles() throws { $files }
+  $property
+}
+
+struct ScenarioSuite {
+  @Test func files() throws { ${files/XCTAssertLessThan/expectLess} }
+  @Test $property
+  func expectLess(_ a: Duration, _ b: Duration) { #expect(a < b) }
+}
+END
+fi
+
 # The external data holds a test package that was written against an earlier release.
 earlier=${FEDSIM_SHARED:-$root/../shared}/cases/testing
 if [ -d "$earlier" ]; then
@@ -62,13 +97,21 @@ let package = Package(
     .testTarget(
       name: "RaftCoreTests",
       dependencies: names.map { .target(name: \$0) }
-        + [.product(name: "ConsensusTesting", package: "fedsim")]),
+        + [$products].map { .product(name: \$0, package: "fedsim") }),
   ])
 END
+
+fail() { tail -n 40 log >&2 && exit 1; }
+
+# Runs the tests that match $1, whose output must contain $2.
+check() { swift test --skip-build --filter "$1" >log 2>&1 && grep -q "$2" log || fail; }
+
 # A plain `swift test` would also build fedsim's programs, which takes minutes.
-if ! { swift build --product userPackageTests && swift test --skip-build --filter DependentTests; } \
-  >log 2>&1 || ! grep -q 'Executed 1 test, with 0 f' log; then
-  tail -n 40 log >&2
-  exit 1
+swift build --product userPackageTests >log 2>&1 || fail
+check DependentTests 'Executed 1 test, with 0 f'
+FEDSIM_RUNS=${FEDSIM_RUNS:-1} check EtcdTests 'Executed 1 test, with 0 f'
+if [ $# = 1 ]; then
+  check ScenarioTests 'Executed 2 tests, with 0 f'
+  check ScenarioSuite 'with 2 tests .*passed'
 fi
-echo "A package that depends on fedsim builds and passes its test."
+echo "A package that depends on fedsim builds and passes its tests."

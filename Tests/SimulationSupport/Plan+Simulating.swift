@@ -22,9 +22,13 @@ extension Plan {
   }
 }
 
-/// Reads the scenario `yaml`, which may also be JSON, with `overrides`, and simulates it once.
+/// Reads the scenario `yaml`, which may also be JSON, with `overrides`, simulates it once, and
+/// checks that no invariant is violated. Unlike `ScenarioTesting`, it uses the release build if
+/// there is one, and returns the internal result.
 public func simulate(yaml: String, _ overrides: [String] = [], seed: UInt64 = 1) throws -> Outcome {
   let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "test.yaml", overrides: overrides)
-  return try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))\n\(yaml)").simulated(
-    seed: seed)
+  let plan = try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))\n\(yaml)")
+  let outcome = try plan.simulated(seed: seed)
+  XCTAssertEqual(outcome.runs[0].violations, [], yaml)
+  return outcome
 }

@@ -16,6 +16,9 @@ public enum LongRun {
   /// Whether this is CI's long run, which keeps one small case of each property.
   public static var isSample: Bool { form == .sample }
 
+  /// Whether all cases are tried. Unlike `choose`, asking does not make CI repeat the test.
+  public static var isFull: Bool { form == .full }
+
   /// Skips a test that takes more than about half a second in a debug build, unless this is a long
   /// run.
   public static func require() throws {

@@ -15,6 +15,9 @@ final class BannedNameTests: XCTestCase {
   /// The adapters run users' async code, on the simulator's thread.
   private static let adapters: String = "Sources/Testing/ConsensusTesting/Adapters/"
 
+  /// A library for tests reads files, and runs each scenario on a thread with a large stack.
+  private static let outside: String = "Sources/Libraries/ScenarioTesting/Outside.swift"
+
   /// Whole words; "name(" is a call of a free function, ".name(" one of a method, "name!" forced.
   private static let bans = [
     Ban(
@@ -33,7 +36,10 @@ final class BannedNameTests: XCTestCase {
         "DispatchSemaphore", "OperationQueue", "NSLock", "pthread_create", "Mutex", "MainActor",
       ], reason: "a run is synchronous; runs are parallel only to each other",
       // A trap stops a thread and not the test.
-      exempt: ["Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift", adapters]),
+      exempt: [
+        "Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift", adapters, outside,
+        "Sources/Libraries/ScenarioTesting/Properties/PropertyCase.swift",
+      ]),
     Ban(
       names: ["Atomic"], reason: "a run is synchronous",
       exempt: [
@@ -70,7 +76,7 @@ final class BannedNameTests: XCTestCase {
         "Sources/Testing/ConsensusTesting/Surroundings.swift",
         "Sources/Testing/ConsensusTesting/Fixture.swift",
         "Sources/Testing/ConsensusTesting/TestCallGraph.swift",
-        adapters + "AsyncNodeExecutor.swift",
+        adapters + "AsyncNodeExecutor.swift", outside,
         "Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift",
       ]),
     Ban(

@@ -15,7 +15,8 @@ final class ImportTests: XCTestCase {
   private func imports(_ file: SwiftFile) -> [String] {
     file.lines().prefix(40).compactMap { line in
       let words = line.split(separator: 32).map(\.text)
-      guard let i = words.firstIndex(of: "import"), words[..<i].allSatisfy({ $0.hasPrefix("@") })
+      guard let i = words.firstIndex(of: "import"),
+        words[..<i].allSatisfy({ $0.hasPrefix("@") || $0 == "internal" })
       else { return nil }
       return words.last.map { String($0.trimmingPrefix("Fedsim")) }
     }
@@ -32,6 +33,7 @@ final class ImportTests: XCTestCase {
       "Runner": ["Foundation", "Synchronization"],
       "fedsim-bench": ["Foundation", "Synchronization"],
       "ConsensusTesting": ["Foundation", "Glibc", "Synchronization"],
+      "ScenarioTesting": ["Foundation", "Synchronization"],
     ]
     for file in try SwiftFile.all() where file.root != "Tests" {
       let needs = try XCTUnwrap(table[file.target], "\(file.path) is in no target")
@@ -81,6 +83,17 @@ final class ImportTests: XCTestCase {
     let targets = try Manifest.targets()
     let library = below("ConsensusTesting", try table()).union(["ConsensusTesting"])
     XCTAssertEqual(Set(targets.filter(\.value.isStandard).keys), library)
+  }
+
+  /// The compiler then refuses every public declaration that mentions an internal type.
+  func testScenarioTestingImportsEverythingInternally() throws {
+    let files = try SwiftFile.all().filter { $0.target == "ScenarioTesting" }
+    XCTAssertFalse(files.isEmpty)
+    for file in files {
+      let lines = try Repository.text(of: file.path).split(separator: "\n")
+      XCTAssertEqual(
+        lines.count { $0.hasPrefix("internal import ") }, imports(file).count, file.path)
+    }
   }
 
   func testTypeNamesAreUniqueAcrossModules() throws {

@@ -78,21 +78,35 @@ final class PageTests: XCTestCase {
     return count
   }
 
-  /// Every Swift block in the README and the guide appears in a test, apart from indentation.
+  /// Every Swift block in the guide appears in a test, apart from its indentation and the `runs`
+  /// that keep the test short. `Tests/Packaging/dependent.sh` runs the README's block.
   func testTheGuideShowsCodeThatIsTested() throws {
     func flat(_ text: some StringProtocol) -> String {
       text.split(separator: "\n").map { String($0.drop { $0 == " " }) }.joined(separator: "\n")
     }
-    let code = try Repository.files(
-      below: "Tests/ConsensusTestingTests", withExtension: "swift"
-    ).map { flat(try Repository.text(of: $0)) }
-    let page = try ["README.md", "Sources/Testing/Guide/README.md"].map(Repository.text).joined()
-    let pieces = page.components(separatedBy: "```swift\n").dropFirst().map {
-      flat($0.components(separatedBy: "```")[0])
+    let files = ["Consensus", "Cluster", "Scenario"].flatMap {
+      Repository.files(below: "Tests/\($0)TestingTests", withExtension: "swift")
     }
-    XCTAssertGreaterThan(pieces.count, 8)
+    let code = try files.map { path in
+      flat(try Repository.text(of: path)).replacing(/, runs: \d+|\(runs: \d+\)/, with: "")
+    }
+    let pages = ["README", "clusters", "libraries"].map { "Sources/Testing/Guide/\($0).md" }
+    let pieces = try pages.flatMap { try Self.swiftBlocks(of: $0) }.map(flat)
+    XCTAssertGreaterThan(pieces.count, 12)
     for piece in pieces where !code.contains(where: { $0.contains(piece) }) {
       XCTFail("no test holds\n\(piece)")
+    }
+  }
+
+  func testTheReadmeShowsOneWholeTestOfAtMost15Lines() throws {
+    let blocks = try Self.swiftBlocks(of: "README.md")
+    XCTAssertEqual(blocks.count, 1)
+    XCTAssertLessThanOrEqual(try XCTUnwrap(blocks.first).count(where: \.isNewline), 15)
+  }
+
+  private static func swiftBlocks(of page: String) throws -> [String] {
+    try Repository.text(of: page).components(separatedBy: "```swift\n").dropFirst().map {
+      $0.components(separatedBy: "```")[0]
     }
   }
 

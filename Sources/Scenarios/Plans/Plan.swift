@@ -148,6 +148,16 @@ public struct LinkPlan: Equatable, Sendable {
 }
 
 extension Plan {
+  /// Returns whether a run records more, or skips less, if it also has the expectations `added`.
+  package func recordsMore(with added: [ExpectRule]) -> Bool {
+    var other = self
+    other.rules += added
+    return other.needsMetricsByLoad != needsMetricsByLoad
+      || other.needsOutageMetrics != needsOutageMetrics
+      || other.recordedWindows(of: nil) != recordedWindows(of: nil)
+      || kubernetes.contains { other.maySkipRenewals(of: $0) != maySkipRenewals(of: $0) }
+  }
+
   /// Whether an expectation selects a load of a metric that is otherwise recorded only by region.
   public var needsMetricsByLoad: Bool {
     let metrics: [Metric] = [

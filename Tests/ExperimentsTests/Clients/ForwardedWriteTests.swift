@@ -1,7 +1,4 @@
-import FedsimPlans
-import FedsimResults
-import FedsimScenarioFormat
-import FedsimSimulationSupport
+import ScenarioTesting
 import XCTest
 
 /// Operations of several requests, each of which the client's own cluster forwards to a hub.
@@ -14,14 +11,11 @@ final class ForwardedWriteTests: XCTestCase {
           "groups": [{ "name": "local", "perRegion": 1 }], "federation": { "strategy": "hubPull" },
           "load": [{ "from": "r1", "arrivals": { "fixed": "1/s" }, \(operation) }] }
         """
-      let read = ScenarioReader.read(bytes: Array(text.utf8), name: "forwarded")
-      let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-      let outcome = try plan.simulated()
-      XCTAssertEqual(outcome.value(.operationsFailed, .value).merged, 0, operation)
-      let metric: Metric = operation.contains("update") ? .updateLatency : .writeLatency
-      let median = try XCTUnwrap(outcome.value(metric, .p50).merged, operation)
-      XCTAssertEqual(
-        Double(median), requests * 105e6, accuracy: 10e6, "a round trip to the hub each")
+      let result = try Scenario(yaml: text).run()
+      try result.expect("client.failed = 0")
+      let kind = operation.contains("update") ? "update" : "write"
+      let median = try result.duration("client.\(kind).latency p50") / .milliseconds(1)
+      XCTAssertEqual(median, requests * 105, accuracy: 10, "a round trip to the hub each")
     }
   }
 }

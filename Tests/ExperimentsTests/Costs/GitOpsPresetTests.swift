@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -10,22 +11,24 @@ final class GitOpsPresetTests: XCTestCase {
     _ federation: String, objects: Int, clusters: Int = 3, rtt: String = "1ms", seconds: Int,
     faults: String = ""
   ) throws -> Outcome {
-    try .ofScenario(
-      """
-      "regions": [{ "name": "center", "rtt": { "edge": "\(rtt)" } }, "edge"],
-      "duration": "\(seconds)s", "warmup": "2s", "faults": [\(faults)],
-      "groups": [
-        { "name": "hub", "members": { "center": 1 } },
-        { "name": "member", "perRegion": 1, "regions": ["edge"], "clusters": \(clusters) }],
-      "federation": { "hub": "hub", \(federation) },
-      "load": [{ "from": "center", "to": "hub", "arrivals": { "fixed": "\(objects + 1)/s" },
-        "during": ["3s", "3999ms"], "valueSize": "2kB",
-        "keys": { "count": \(objects), "exist": true, "choice": "sequential" } }]
-      """)
+    try simulate(
+      yaml: """
+        {
+        "regions": [{ "name": "center", "rtt": { "edge": "\(rtt)" } }, "edge"],
+        "duration": "\(seconds)s", "warmup": "2s", "faults": [\(faults)],
+        "groups": [
+          { "name": "hub", "members": { "center": 1 } },
+          { "name": "member", "perRegion": 1, "regions": ["edge"], "clusters": \(clusters) }],
+        "federation": { "hub": "hub", \(federation) },
+        "load": [{ "from": "center", "to": "hub", "arrivals": { "fixed": "\(objects + 1)/s" },
+          "during": ["3s", "3999ms"], "valueSize": "2kB",
+          "keys": { "count": \(objects), "exist": true, "choice": "sequential" } }]
+        }
+        """)
   }
 
   private func longestLag(_ outcome: Outcome) -> Double {
-    outcome.milliseconds(.syncLag, .max) / 1_000
+    outcome.seconds(.syncLag, .max)
   }
 
   /// CNOE synced 15,000 Applications to three clusters in 61.5 min at 50 calls per second, and in
@@ -56,7 +59,7 @@ final class GitOpsPresetTests: XCTestCase {
     }
   }
 
-  /// `Outcome.ofScenario` fails if the status write at the end counts as one without a cause.
+  /// `simulate` fails if the status write at the end counts as one without a cause.
   func testALongRolloutUnderArgoCDViolatesNoInvariant() throws {
     try LongRun.require()
     let outcome = try run(
@@ -89,30 +92,34 @@ final class GitOpsPresetTests: XCTestCase {
 
   /// If the restart repeated the 600 earlier syncs, the update would wait for over a minute.
   func testARestartOfArgoCDDoesNotRepeatSyncs() throws {
-    let outcome = try Outcome.ofScenario(
-      """
-      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "40s", "warmup": "2s",
-      "groups": [{ "name": "c", "perRegion": 1 }], "federation": { "preset": "argocd" },
-      "faults": [{ "kind": "regionLoss", "region": "aws:us-east-1", "at": "3s", "for": "2s" }],
-      "load": [{ "from": "aws:us-east-1", "arrivals": { "fixed": "5/s" },
-        "during": ["15s", "20s"], "keys": { "count": 600, "exist": true } }]
-      """)
+    let outcome = try simulate(
+      yaml: """
+        {
+        "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "40s", "warmup": "2s",
+        "groups": [{ "name": "c", "perRegion": 1 }], "federation": { "preset": "argocd" },
+        "faults": [{ "kind": "regionLoss", "region": "aws:us-east-1", "at": "3s", "for": "2s" }],
+        "load": [{ "from": "aws:us-east-1", "arrivals": { "fixed": "5/s" },
+          "during": ["15s", "20s"], "keys": { "count": 600, "exist": true } }]
+        }
+        """)
     XCTAssertLessThan(longestLag(outcome), 1)
   }
 
   func testAnArgoCDHubRecoversFromALongLossOfItsQuorum() throws {
     try LongRun.require()
-    let outcome = try Outcome.ofScenario(
-      """
-      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "760s",
-      "groups": [{ "name": "hub", "members": { "aws:us-east-1": 1, "aws:us-east-2": 1 } },
-        { "name": "member", "members": { "aws:us-east-1": 1 } }],
-      "federation": { "preset": "argocd" },
-      "faults": [{ "kind": "regionLoss", "region": "aws:us-east-2", "at": "5s", "for": "700s" },
-        { "kind": "regionLoss", "region": "aws:us-east-1", "at": "6s", "for": "2s" }],
-      "load": [{ "from": "aws:us-east-1", "to": "hub", "arrivals": { "fixed": "1/s" },
-        "during": ["750s", "755s"], "keys": { "count": 5, "exist": true } }]
-      """)
+    let outcome = try simulate(
+      yaml: """
+        {
+        "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "760s",
+        "groups": [{ "name": "hub", "members": { "aws:us-east-1": 1, "aws:us-east-2": 1 } },
+          { "name": "member", "members": { "aws:us-east-1": 1 } }],
+        "federation": { "preset": "argocd" },
+        "faults": [{ "kind": "regionLoss", "region": "aws:us-east-2", "at": "5s", "for": "700s" },
+          { "kind": "regionLoss", "region": "aws:us-east-1", "at": "6s", "for": "2s" }],
+        "load": [{ "from": "aws:us-east-1", "to": "hub", "arrivals": { "fixed": "1/s" },
+          "during": ["750s", "755s"], "keys": { "count": 5, "exist": true } }]
+        }
+        """)
     XCTAssertLessThan(longestLag(outcome), 1)
   }
 

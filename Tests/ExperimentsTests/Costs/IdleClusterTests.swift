@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -10,15 +11,17 @@ final class IdleClusterTests: XCTestCase {
   )
     throws -> Outcome
   {
-    try .ofScenario(
-      """
-      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(minutes)m", "warmup": "5s",
-      \(rest)
-      "groups": [{ "name": "etcd", "members": \(regions), "leader": "us-east-1",
-        "skipIdleHeartbeats": \(skips) }],
-      "load": [{ "from": "us-east-1", "arrivals": { "poisson": "1/s" }, "members": "roundRobin",
-        "mix": { "put": 2, "linearizableGet": 1 } }]
-      """)
+    try simulate(
+      yaml: """
+        {
+        "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(minutes)m", "warmup": "5s",
+        \(rest)
+        "groups": [{ "name": "etcd", "members": \(regions), "leader": "us-east-1",
+          "skipIdleHeartbeats": \(skips) }],
+        "load": [{ "from": "us-east-1", "arrivals": { "poisson": "1/s" }, "members": "roundRobin",
+          "mix": { "put": 2, "linearizableGet": 1 } }]
+        }
+        """)
   }
 
   func testLatenciesHaveTheSameDistribution() throws {
@@ -28,9 +31,9 @@ final class IdleClusterTests: XCTestCase {
     for metric in [Metric.writeLatency, .readLatency] {
       XCTAssertEqual(skipping.histogram(metric).count, full.histogram(metric).count)
       for statistic in [Statistic.p50, .p90, .mean] {
-        let expected = full.milliseconds(metric, statistic)
+        let expected = full.seconds(metric, statistic)
         XCTAssertEqual(
-          skipping.milliseconds(metric, statistic), expected, accuracy: expected * 0.05)
+          skipping.seconds(metric, statistic), expected, accuracy: expected * 0.05)
       }
     }
     XCTAssertEqual(skipping.value(.elections, .value), full.value(.elections, .value))

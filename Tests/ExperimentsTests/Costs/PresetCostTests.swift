@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -11,13 +12,15 @@ final class PresetCostTests: XCTestCase {
   ) throws
     -> Outcome
   {
-    try .ofScenario(
-      """
-      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(seconds)s", "warmup": "2s",
-      "groups": [{ "name": "local", "perRegion": 1, "clusters": \(clusters),
-        "heartbeat": "500ms", "electionTimeout": "5s" }],
-      "federation": { \(federation) }, "load": [{ "from": "\(from)", \(load) }]
-      """)
+    try simulate(
+      yaml: """
+        {
+        "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(seconds)s", "warmup": "2s",
+        "groups": [{ "name": "local", "perRegion": 1, "clusters": \(clusters),
+          "heartbeat": "500ms", "electionTimeout": "5s" }],
+        "federation": { \(federation) }, "load": [{ "from": "\(from)", \(load) }]
+        }
+        """)
   }
 
   /// Returns the changes that arrive per second under overload, from two runs of different length.
@@ -53,10 +56,10 @@ final class PresetCostTests: XCTestCase {
         #""preset": "karmada-push""#,
         load: #""arrivals": { "fixed": "8/s" }, "resource": "\#(resource)", "#
           + #""keys": { "count": 400, "exist": true, "choice": "sequential" }"#, seconds: 40
-      ).milliseconds(.syncLag, .max)
+      ).seconds(.syncLag, .max)
     }
-    XCTAssertLessThan(try lag("ConfigMap"), 500)
-    XCTAssertGreaterThan(try lag("Deployment"), 2_000)
+    XCTAssertLessThan(try lag("ConfigMap"), 0.5)
+    XCTAssertGreaterThan(try lag("Deployment"), 2)
   }
 
   func testAHubWritesTheWorksOfAnObjectOneAfterTheOther() throws {
@@ -64,12 +67,12 @@ final class PresetCostTests: XCTestCase {
       try run(
         #""preset": "karmada-pull""#, load: #""arrivals": { "every": "4s" }"#, seconds: 20,
         clusters: clusters
-      ).milliseconds(.syncLag, .max)
+      ).seconds(.syncLag, .max)
     }
-    XCTAssertGreaterThan(try lag(clusters: 10) - lag(clusters: 2), 16 * 5)
+    XCTAssertGreaterThan(try lag(clusters: 10) - lag(clusters: 2), 16 * 0.005)
   }
 
-  /// `Outcome.ofScenario` fails for a violation.
+  /// `simulate` fails for a violation.
   func testEveryKindOfWriteIsReplicatedWithoutAViolation() throws {
     try LongRun.require()
     let loads = [
@@ -91,8 +94,8 @@ final class PresetCostTests: XCTestCase {
       #""arrivals": { "fixed": "1/s" }, "resource": "Service", "#
       + #""keys": { "count": 110, "exist": true }"#
     for federation in [#""preset": "linkerd""#, #""preset": "lighthouse", "compareEvery": "1m""#] {
-      let lag = try run(federation, load: load, seconds: 110).milliseconds(.syncLag, .max)
-      XCTAssertEqual(lag, 21_000, accuracy: 6_000, federation)
+      let lag = try run(federation, load: load, seconds: 110).seconds(.syncLag, .max)
+      XCTAssertEqual(lag, 21, accuracy: 6, federation)
     }
   }
 }

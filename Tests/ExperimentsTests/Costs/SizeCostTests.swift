@@ -1,47 +1,49 @@
 import FedsimKeyValue
-import FedsimResults
-import FedsimStatistics
 import FedsimTestSupport
 import Foundation
+import ScenarioTesting
 import XCTest
 
 /// Work that grows with keys, bytes or watchers takes time.
 final class SizeCostTests: XCTestCase {
   private func run(_ loads: String, group: String = "", _ rest: String = #""duration": "4s""#)
-    throws -> Outcome
+    throws -> ScenarioResult
   {
-    try .ofScenario(
-      """
-      "regions": [{ "name": "lan", "zones": 1 }], "warmup": "1s", \(rest),
-      "groups": [{ "name": "etcd", \(group) "members": { "lan": 3 } }], "load": [\(loads)]
-      """)
+    try Scenario(
+      yaml: """
+        {
+        "regions": [{ "name": "lan", "zones": 1 }], "warmup": "1s", \(rest),
+        "groups": [{ "name": "etcd", \(group) "members": { "lan": 3 } }], "load": [\(loads)]
+        }
+        """
+    ).run()
   }
 
   func testAPageCostsTheKeysBeyondItsLimit() throws {
-    func page(of count: Int) throws -> Double {
+    func page(of count: Int) throws -> Duration {
       try run(
         """
         { "from": "lan", "arrivals": { "fixed": "5/s" }, "operation": "linearizableRange",
           "range": { "limit": 10 }, "keys": { "count": \(count), "exist": true } }
         """, group: #""processing": { "keyWalk": "10us" },"#
-      ).milliseconds(.readLatency, .p50)
+      ).duration("client.read.latency p50")
     }
-    XCTAssertEqual(try page(of: 3_000) - page(of: 1_000), 20, accuracy: 1)
+    XCTAssertEqual(try (page(of: 3_000) - page(of: 1_000)) / .milliseconds(1), 20, accuracy: 1)
   }
 
   func testWatchDelayGrowsWithWatchersAndBytes() throws {
-    func delay(watchers: Int, size: String) throws -> Double {
+    func delay(watchers: Int, size: String) throws -> Duration {
       try run(
         """
         { "from": "lan", "arrivals": { "fixed": "2/s" },
           "valueSize": "\(size)", "keys": { "count": 1 } },
         { "from": "lan", "clients": \(watchers), "operation": "watch", "objects": "any" }
         """
-      ).milliseconds(.watchCommitDelay, .max)
+      ).duration("client.watch.commitDelay max")
     }
     let few = try delay(watchers: 4, size: "500kB")
-    XCTAssertGreaterThan(try delay(watchers: 200, size: "500kB"), few + 10)
-    XCTAssertLessThan(try delay(watchers: 200, size: "1kB"), few + 2)
+    XCTAssertGreaterThan(try delay(watchers: 200, size: "500kB"), few + .milliseconds(10))
+    XCTAssertLessThan(try delay(watchers: 200, size: "1kB"), few + .milliseconds(2))
   }
 
   func testTheDatabaseHasTheMeasuredSize() throws {
@@ -66,7 +68,7 @@ final class SizeCostTests: XCTestCase {
         "valueSize": 2048,
         "keys": { "count": 1000, "exist": true } }
       """)
-    XCTAssertEqual(outcome.value(.databaseSize, .value).merged, 4_114_000)
+    XCTAssertEqual(try outcome.number("store.size"), 4_114_000)
   }
 
   func testAnAbandonedLeaseExpiresAndItsKeysBlockOtherWrites() throws {
@@ -78,24 +80,24 @@ final class SizeCostTests: XCTestCase {
       { "name": "probe", "from": "lan", "arrivals": { "fixed": "20/s" }, "during": ["4s", "9s"],
         "namespace": "other" }
       """, group: #""processing": { "keyWrite": "3ms" },"#, #""duration": "9s""#)
-    XCTAssertEqual(outcome.value(.leaseKeysExpired, .value).merged, 100)
-    let longest = outcome.milliseconds(.writeLatency, .max, filter: Labels([.init(.load, "probe")]))
-    XCTAssertEqual(longest, 290, accuracy: 45)
+    XCTAssertEqual(try outcome.number("client.lease.expiredKeys"), 100)
+    let longest = try outcome.duration("client.write.latency{load=probe} max")
+    XCTAssertEqual(longest / .milliseconds(1), 290, accuracy: 45)
   }
 
   func testReadsStallAfterAnElectionOnlyBefore3_4_20() throws {
     try LongRun.require()
-    func longestRead(_ version: String) throws -> Double {
+    func longestRead(_ version: String) throws -> Duration {
       try run(
         """
         { "from": "lan", "clients": 2, "think": "20ms", "operation": "linearizableGet",
           "timeout": "20s", "member": "lan-b" }
         """, group: #""version": "\#(version)", "leader": "lan-a","#,
         #""duration": "16s", "faults": [{ "at": "2s", "kind": "pause", "target": "leader" }]"#
-      ).milliseconds(.readLatency, .max)
+      ).duration("client.read.latency max")
     }
-    XCTAssertGreaterThan(try longestRead("3.4.19"), 7_000)
-    XCTAssertLessThan(try longestRead("3.4.20"), 4_000)
+    XCTAssertGreaterThan(try longestRead("3.4.19"), .seconds(7))
+    XCTAssertLessThan(try longestRead("3.4.20"), .seconds(4))
   }
 
   func testTheSuccessRatioIsRecordedByLoadIfAnExpectationAsks() throws {
@@ -106,12 +108,7 @@ final class SizeCostTests: XCTestCase {
       """,
       #""duration": "4s", "expect": [{ "metric": "okRatio", "below": "50%", "#
         + #""where": { "load": "hasty" } }]"#)
-    func ratio(_ load: String) -> Int64? {
-      outcome.value(.okRatio, .value, filter: Labels([.init(.load, load)])).merged
-    }
-    XCTAssertEqual(ratio("patient"), 1_000_000)
-    XCTAssertLessThan(try XCTUnwrap(ratio("hasty")), 500_000)
-    let total = outcome.value(.operationsOffered, .value).merged ?? 0
-    XCTAssertEqual(Double(total), 120, accuracy: 35)
+    try outcome.expect("okRatio{load=patient} = 100%")
+    XCTAssertEqual(try outcome.number("client.offered"), 120, accuracy: 35)
   }
 }

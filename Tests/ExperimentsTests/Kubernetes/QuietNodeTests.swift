@@ -99,7 +99,7 @@ final class QuietNodeTests: XCTestCase {
     let text =
       "duration: 90s\nkubernetes: {controlPlane: aws:us-east-1, nodes: 5000, podsPerNode: 0}"
     let runs = try [[], inFull, ["nodes=10"]].map { try simulate(yaml: text, $0) }
-    let means = runs.map { $0.milliseconds(.apiWrite, .mean) }
+    let means = runs.map { $0.seconds(.apiWrite, .mean) }
     XCTAssertLessThan(runs[0].runs[0].events * 5, runs[1].runs[0].events)
     XCTAssertEqual(means[0], means[1], accuracy: (means[1] - means[2]) / 3)
   }

@@ -7,6 +7,8 @@ struct ExpectationDecoder {
   var findings: Findings
   /// The scenario; nil when a rule is read before its scenario.
   let context: ExpectContext?
+  /// Whether an object must have a limit. One without it only names a figure.
+  var needsLimit: Bool = true
 
   /// Returns a rule for each limit that `view` writes; none after a report. `line` and `column` say
   /// where it stands.
@@ -72,7 +74,7 @@ struct ExpectationDecoder {
     let filter = filter(view, found.metric)
     let window = window(view, of: found.metric)
     guard let statistic else { return [] }
-    let limits = limits(view, found.metric, statistic)
+    let limits = needsLimit ? limits(view, found.metric, statistic) : [(.atLeast, 0)]
     guard !limits.isEmpty else { return [] }
     var rule = ExpectRule(
       subject: .metric(found.metric, statistic), filter: filter, window: window,

@@ -20,29 +20,56 @@ public enum ExpectationText {
     ("≥", .atLeast), ("<", .below), (">", .above), ("==", nil), ("=", nil),
   ]
   private static let example = "client.write.latency p99 < 250ms"
+  private static let figureExample: String = "client.write.latency p99"
 
   /// Reads `client.write.latency{region=eu-west-1} p99 < 250ms`; the statistic may be tied to the
   /// name (`write.p99 < 250ms`) and is `value` where a run gives one number. With a plan, names of
   /// labels and whether the scenario produces the metric are checked too. `= 0` is understood, as
   /// nothing that is measured is less, and `= 100%` of a share.
   public static func read(_ text: String, for plan: Plan?) -> ExpectationResult {
-    let source = SourceText(name: "--expect", bytes: Array(text.utf8))
     var findings = Findings()
-    var rule: ExpectRule?
-    if let node = tree(text, &findings) {
-      let context = plan.map { plan in
-        ExpectContext(
-          regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
-          hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
-          duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
-      }
-      var decoder = ExpectationDecoder(findings: findings, context: context)
-      rule = decoder.rules(ObjectView(node, ScenarioSchema.expectation), line: 0, column: 0).first
-      findings = decoder.findings
+    let node = tree(text, &findings)
+    return decode(node, of: text, findings, for: plan, needsLimit: true)
+  }
+
+  /// Reads a figure, which is an expectation without its operator and limit, such as
+  /// `client.write.latency{region=eu-west-1} p99`. The limit of the returned rule means nothing.
+  package static func readFigure(_ text: String, for plan: Plan) -> ExpectationResult {
+    var findings = Findings()
+    var node: JSONNode?
+    if let (position, _) = sign(in: text) {
+      findings.add(
+        .badExpectation, "a figure has no limit", at: span(position..<text.endIndex, text),
+        help: "for example: \(figureExample)")
+    } else {
+      node = tree(of: text[...], in: text, limit: nil, &findings)
+    }
+    return decode(node, of: text, findings, for: plan, needsLimit: false)
+  }
+
+  /// Returns the element of a file's `expect` that means the same as `text`; nil if it is invalid.
+  package static func element(for text: String) -> JSONNode? {
+    var findings = Findings()
+    return tree(text, &findings)
+  }
+
+  private static func decode(
+    _ node: JSONNode?, of text: String, _ findings: Findings, for plan: Plan?, needsLimit: Bool
+  ) -> ExpectationResult {
+    let source = SourceText(name: "--expect", bytes: Array(text.utf8))
+    let context = plan.map { plan in
+      ExpectContext(
+        regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
+        hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
+        duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
+    }
+    var decoder = ExpectationDecoder(findings: findings, context: context, needsLimit: needsLimit)
+    let rule = node.flatMap {
+      decoder.rules(ObjectView($0, ScenarioSchema.expectation), line: 0, column: 0).first
     }
     return ExpectationResult(
-      rule: findings.errorCount == 0 ? rule : nil,
-      diagnostics: findings.diagnostics(in: [.expectation: source]))
+      rule: decoder.findings.errorCount == 0 ? rule : nil,
+      diagnostics: decoder.findings.diagnostics(in: [.expectation: source]))
   }
 
   /// The same object that a file would hold.
@@ -66,7 +93,7 @@ public enum ExpectationText {
         help: "for example: \(example)")
       return nil
     }
-    var subject = text[..<position]
+    let subject = text[..<position]
     guard let comparison = sign.comparison ?? bound(limit.string ?? "", of: subject) else {
       let value = limit.string ?? ""
       findings.add(
@@ -76,7 +103,17 @@ public enum ExpectationText {
         at: limit.span, help: "for example: \(example)")
       return nil
     }
-    var members = [member(comparison.rawValue, limit, number: true)]
+    let limitMember = member(comparison.rawValue, limit, number: true)
+    return tree(of: subject, in: text, limit: limitMember, &findings)
+  }
+
+  /// Returns the object for `figure`, which is the part of `text` before the operator.
+  private static func tree(
+    of figure: Substring, in text: String, limit: JSONMember?, _ findings: inout Findings
+  ) -> JSONNode? {
+    let whole = SourceSpan(0..<text.utf8.count, in: .expectation)
+    var subject = figure
+    var members = limit.map { [$0] } ?? []
     if let brace = subject.firstIndex(of: "{") {
       guard let close = subject[brace...].firstIndex(of: "}") else {
         findings.add(
@@ -87,17 +124,19 @@ public enum ExpectationText {
       guard let labels = labels(inside, in: text, &findings) else { return nil }
       members.append(
         JSONMember(key: "where", keySpan: labels.span, value: labels))
-      if let stat = word(text[text.index(after: close)..<position], in: text) {
+      if let stat = word(text[text.index(after: close)..<figure.endIndex], in: text) {
         members.append(member("stat", stat))
       }
       subject = text[..<brace]
     }
     let parts = subject.split(separator: " ")
     guard let name = parts.first, parts.count <= 2 else {
-      findings.add(
-        .badExpectation, "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT",
-        at: whole,
-        help: "for example: \(example)")
+      let form =
+        limit == nil
+        ? "a figure must have the form METRIC [STATISTIC]"
+        : "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT"
+      let help = "for example: \(limit == nil ? figureExample : example)"
+      findings.add(.badExpectation, form, at: whole, help: help)
       return nil
     }
     members.append(member("metric", node(name, in: text)))

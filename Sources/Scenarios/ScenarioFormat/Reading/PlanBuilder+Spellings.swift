@@ -30,7 +30,7 @@ extension PlanBuilder {
 }
 
 /// The place in `names`, full names of regions, of the only one that `text` can stand for.
-func regionMeant(by text: String, among names: [String]) -> Int? {
+package func regionMeant(by text: String, among names: [String]) -> Int? {
   let typed = text.split(separator: " ").joined(separator: " ").lowercased()
   let alike = names.indices.filter { number in
     names[number].utf8.count == typed.utf8.count && names[number].lowercased() == typed

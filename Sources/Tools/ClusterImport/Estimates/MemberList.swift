@@ -2,7 +2,7 @@
 struct MemberList {
   /// In the order of their names, or else of their hosts. Members with neither are in the order of
   /// their scrapes.
-  private(set) var members: [EtcdMember]
+  private(set) var members: [ListedMember]
   private(set) var origin: Origin
   /// The scrapes of each member, oldest first.
   private(set) var scrapes: [[MetricsScrape]] = []
@@ -74,7 +74,7 @@ struct MemberList {
 
   /// Adds the members that only a health check names. Endpoints without a host of their own, such
   /// as loopback addresses, count only if nothing else is known.
-  private mutating func addEndpoints(_ endpoints: [EtcdMember]) {
+  private mutating func addEndpoints(_ endpoints: [ListedMember]) {
     let named = endpoints.filter { !$0.hosts.isEmpty }.sorted { $0.sortKey < $1.sortKey }
     if members.isEmpty, !endpoints.isEmpty {
       (members, origin) = (named.isEmpty ? endpoints : named, .read("endpoint health"))
@@ -182,10 +182,10 @@ struct MemberList {
     if machines.count > members.count, named > 0, machines.count - idle.count == named {
       // Members that are known only by their ids are on some of these nodes.
       let unnamed = members.count - named
-      members += idle.dropFirst(unnamed).map { EtcdMember(name: $0.name, hosts: $0.hosts) }
+      members += idle.dropFirst(unnamed).map { ListedMember(name: $0.name, hosts: $0.hosts) }
       origin = .estimated("one on each control-plane node, although etcd's output names fewer")
     } else if members.count == 2, inventory.scrapes.allSatisfy(\.peers.isEmpty) {
-      members.append(EtcdMember())
+      members.append(ListedMember())
       origin = .assumed("the usual three, of which etcd's output names two")
     }
   }
@@ -194,14 +194,14 @@ struct MemberList {
   private mutating func guessMembers(_ inventory: ClusterInventory) throws(ImportError) {
     let servers = inventory.configuration[.apiServer, "etcd-servers"]?.split(separator: ",") ?? []
     let external = inventory.externalEtcd
-    let sources: [([EtcdMember], Origin)] = [
+    let sources: [([ListedMember], Origin)] = [
       // A single endpoint is usually a load balancer.
       (
         external.count < 2 ? [] : external,
         .estimated("the external etcd servers of kube-apiserver")
       ),
       (
-        inventory.etcdNodes.map { EtcdMember(name: $0.name, hosts: $0.hosts) },
+        inventory.etcdNodes.map { ListedMember(name: $0.name, hosts: $0.hosts) },
         .estimated("one on each node with the role etcd, or else control-plane")
       ),
       (
@@ -209,24 +209,25 @@ struct MemberList {
         .estimated("--initial-cluster, which lacks members that joined later")
       ),
       (
-        servers.count < 2 ? [] : servers.map { EtcdMember(endpoint: String($0), isHealthy: true) },
+        servers.count < 2
+          ? [] : servers.map { ListedMember(endpoint: String($0), isHealthy: true) },
         .estimated("the etcd servers of kube-apiserver")
       ),
     ]
     (members, origin) =
       sources.first { !$0.0.isEmpty }
-      ?? ([EtcdMember(), EtcdMember(), EtcdMember()], .assumed("the usual three"))
+      ?? ([ListedMember(), ListedMember(), ListedMember()], .assumed("the usual three"))
     try ImportLimit.members.check(members.count)
     members.sort { $0.sortKey < $1.sortKey }
   }
 
-  private static func initialMembers(_ inventory: ClusterInventory) -> [EtcdMember] {
+  private static func initialMembers(_ inventory: ClusterInventory) -> [ListedMember] {
     var names: Set<Substring> = []
     let entries = inventory.configuration[.etcd, "initial-cluster"]?.split(separator: ",") ?? []
     return entries.compactMap { entry in
       let parts = entry.split(separator: "=", maxSplits: 1)
       guard parts.count == 2, names.insert(parts[0]).inserted else { return nil }
-      var member = EtcdMember(name: String(parts[0]))
+      var member = ListedMember(name: String(parts[0]))
       member.addHost(of: String(parts[1]))
       return member
     }
@@ -240,7 +241,7 @@ struct MemberList {
     guard !peers.isEmpty else { return nil }
     let others = members.indices.filter { index in !peers.contains { $0 == members[index].id } }
     guard others.isEmpty, mayAdd else { return others.count == 1 ? others[0] : nil }
-    members.insert(EtcdMember(), at: 0)
+    members.insert(ListedMember(), at: 0)
     scrapes.insert([], at: 0)
     return 0
   }
@@ -259,7 +260,7 @@ struct MemberList {
   }
 }
 
-extension EtcdMember {
+extension ListedMember {
   fileprivate var sortKey: String { name ?? hosts.first ?? "" }
 }
 

@@ -136,7 +136,7 @@ struct SiteLayout {
 
   /// Returns the node of each member. Machines in different networks can have the same private
   /// address, so a name decides before an address, and each node is taken once if possible.
-  private mutating func matchNodes(_ nodes: [ClusterNode], with members: [EtcdMember]) -> [Int?] {
+  private mutating func matchNodes(_ nodes: [ClusterNode], with members: [ListedMember]) -> [Int?] {
     let order =
       nodes.indices.filter { !nodes[$0].isWorker } + nodes.indices.filter { nodes[$0].isWorker }
     var matches = members.map { member in order.first { nodes[$0].isNamed(like: member) } }
@@ -168,7 +168,7 @@ struct SiteLayout {
   }
 
   /// Returns the regions that the user has given to the members.
-  private mutating func assignedRegions(of members: [EtcdMember]) throws(ImportError) -> [Int?] {
+  private mutating func assignedRegions(of members: [ListedMember]) throws(ImportError) -> [Int?] {
     var placed = [Int?](repeating: nil, count: members.count)
     let bare = assignments.filter { $0.key == nil }
     guard bare.isEmpty || bare.count == 1 || bare.count == members.count else {
@@ -230,7 +230,7 @@ struct SiteLayout {
 
   /// Returns the AWS or Google Cloud region that a host name contains, as in
   /// ip-10-0-0-1.eu-west-1.compute.internal.
-  private mutating func regionInHostName(of member: EtcdMember) -> Int? {
+  private mutating func regionInHostName(of member: ListedMember) -> Int? {
     let names = member.hosts + [member.name ?? ""]
     let found = RegionCatalogue.builtIn.regions.filter { region in
       [.aws, .gcp].contains(region.provider) && names.contains { $0.contains(region.name) }
@@ -259,17 +259,17 @@ extension ClusterNode {
   }
 
   /// Returns whether `member` has this node's address or name.
-  func runs(_ member: EtcdMember) -> Bool {
+  func runs(_ member: ListedMember) -> Bool {
     hosts.contains(where: member.hosts.contains) || isNamed(like: member)
   }
 
   /// RKE2 adds a suffix to the node's name, and RKE a prefix.
-  fileprivate func isNamed(like member: EtcdMember) -> Bool {
+  fileprivate func isNamed(like member: ListedMember) -> Bool {
     member.name.map { $0 == name || $0.dropLast(9) == name || $0 == "etcd-" + name } == true
   }
 }
 
-extension EtcdMember {
+extension ListedMember {
   func isKnown(as key: String) -> Bool {
     name == key || hosts.contains(key)
       || key.count >= 6 && id?.hexadecimal.hasPrefix(key.lowercased().prefix(10)) == true

@@ -37,9 +37,9 @@ struct ClusterInventory {
   }
 
   /// The endpoints of an etcd that runs on none of the nodes; empty if nothing shows such an etcd.
-  var externalEtcd: [EtcdMember] {
+  var externalEtcd: [ListedMember] {
     let urls = configuration[.apiServer, "etcd-servers"]?.split(separator: ",") ?? []
-    let servers = urls.map { EtcdMember(endpoint: String($0), isHealthy: true) }
+    let servers = urls.map { ListedMember(endpoint: String($0), isHealthy: true) }
     guard !nodes.isEmpty,
       servers.allSatisfy({ server in !server.hosts.isEmpty && !nodes.contains { $0.runs(server) } })
     else { return [] }

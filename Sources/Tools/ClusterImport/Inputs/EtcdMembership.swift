@@ -23,7 +23,7 @@ struct EtcdID: Equatable {
   var hexadecimal: String { String(UInt64(exactly: value.rounded()) ?? .max, radix: 16) }
 }
 
-struct EtcdMember {
+struct ListedMember {
   var id: EtcdID?
   var name: String?
   /// The hosts of the member's URLs.
@@ -51,7 +51,7 @@ struct EtcdMember {
   }
 }
 
-extension EtcdMember {
+extension ListedMember {
   init(endpoint: String, isHealthy: Bool) {
     self.init(isHealthy: isHealthy, endpoint: endpoint)
     addHost(of: endpoint)
@@ -60,9 +60,9 @@ extension EtcdMember {
 
 /// What all reports of etcdctl together say about a cluster.
 struct EtcdMembership {
-  private(set) var members: [EtcdMember] = []
+  private(set) var members: [ListedMember] = []
   /// The entries of health checks, which have no ids.
-  private(set) var endpoints: [EtcdMember] = []
+  private(set) var endpoints: [ListedMember] = []
   /// Whether `members` comes from a member list, and so includes members that are down.
   private(set) var isComplete: Bool = false
   private(set) var leader: EtcdID?
@@ -107,7 +107,7 @@ struct EtcdMembership {
   /// Returns the index of the member `id`, which is added if it is new.
   mutating func index(of id: EtcdID) throws(ImportError) -> Int {
     if let index = members.firstIndex(where: { $0.id == id }) { return index }
-    members.append(EtcdMember(id: id))
+    members.append(ListedMember(id: id))
     try ImportLimit.members.check(members.count)
     return members.count - 1
   }

@@ -10,7 +10,7 @@ struct EtcdReport {
 
   let kind: Kind
   /// The entries, of which several can describe one member.
-  private(set) var members: [EtcdMember] = []
+  private(set) var members: [ListedMember] = []
   /// Whether no entry is known to be missing.
   var isComplete: Bool = true
   private(set) var clusters: [EtcdID] = []
@@ -50,21 +50,21 @@ struct EtcdReport {
       + (leader ?? "")
   }
 
-  mutating func add(_ member: EtcdMember) throws(ImportError) {
+  mutating func add(_ member: ListedMember) throws(ImportError) {
     members.append(member)
     // A status has an entry for each client URL of a member.
     try ImportLimit.members.check(kind == .memberList ? members.count : members.count / 4)
   }
 
-  private func entry(_ node: JSONNode) -> EtcdMember? {
+  private func entry(_ node: JSONNode) -> ListedMember? {
     switch kind {
     case .health:
       return node["endpoint"]?.string.map {
-        EtcdMember(endpoint: $0, isHealthy: node["health"]?.text == "true")
+        ListedMember(endpoint: $0, isHealthy: node["health"]?.text == "true")
       }
     case .memberList:
       guard let id = EtcdID(node["ID"]) else { return nil }
-      var member = EtcdMember(id: id, name: node["name"]?.text)
+      var member = ListedMember(id: id, name: node["name"]?.text)
       member.isLearner = node["isLearner"]?.text == "true"
       let urls = (node["peerURLs"]?.elements ?? []) + (node["clientURLs"]?.elements ?? [])
       for url in urls.compactMap(\.string) { member.addHost(of: url) }
@@ -73,7 +73,7 @@ struct EtcdReport {
       let status = node["Status"] ?? node
       guard let version = status["version"]?.text, let id = EtcdID(status["header"]?["member_id"])
       else { return nil }
-      var member = EtcdMember(id: id)
+      var member = ListedMember(id: id)
       member.addHost(of: node["Endpoint"]?.string ?? "")
       (member.version, member.isLearner) = (version, status["isLearner"]?.text == "true")
       member.quota = status["dbSizeQuota"]?.text.flatMap(Double.init)

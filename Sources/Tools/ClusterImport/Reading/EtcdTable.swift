@@ -4,7 +4,7 @@
 struct EtcdRow {
   enum Content {
     case border, header
-    case entry(EtcdReport.Kind, EtcdMember)
+    case entry(EtcdReport.Kind, ListedMember)
   }
 
   let content: Content
@@ -44,12 +44,12 @@ struct EtcdRow {
   }
 
   /// Reads ID, STATUS, NAME, PEER ADDRS, CLIENT ADDRS and, from 3.4 on, IS LEARNER.
-  private static func member(_ cells: [String]) -> EtcdMember? {
+  private static func member(_ cells: [String]) -> ListedMember? {
     guard cells.count >= 5, ["started", "unstarted"].contains(cells[1]),
       let id = EtcdID(hexadecimal: cells[0]),
       cells.count == 5 || ["true", "false", ""].contains(cells[5])
     else { return nil }
-    var member = EtcdMember(id: id, name: cells[2].isEmpty ? nil : cells[2])
+    var member = ListedMember(id: id, name: cells[2].isEmpty ? nil : cells[2])
     for url in (cells[3] + "," + cells[4]).split(separator: ",") { member.addHost(of: String(url)) }
     member.isLearner = cells.dropFirst(5).first == "true"
     member.isHealthy = cells[1] == "started"
@@ -57,13 +57,13 @@ struct EtcdRow {
   }
 
   /// Reads NODE, ID, HOSTNAME, PEER URLS, CLIENT URLS and LEARNER of `talosctl etcd members`.
-  private static func memberOfTalos(_ words: [String]) -> EtcdMember? {
+  private static func memberOfTalos(_ words: [String]) -> ListedMember? {
     guard words.count == 6, words[3].contains("://"), Bool(words[5]) != nil else { return nil }
     return member([words[1], "started"] + words[2...])
   }
 
   /// Reads "ID: name=NAME peerURLs=URLS clientURLs=URLS isLeader=BOOL".
-  private static func memberOfVersion2(_ line: String) -> EtcdMember? {
+  private static func memberOfVersion2(_ line: String) -> ListedMember? {
     guard line.contains(": name="),
       let match = line.wholeMatch(
         of: /(\w+): name=(\S*) peerURLs=(\S+) clientURLs=(\S*)(?: isLeader=(true|false))?/),
@@ -75,13 +75,13 @@ struct EtcdRow {
 
   /// Reads ENDPOINT, ID, VERSION, the sizes, IS LEADER, from 3.4 on IS LEARNER, and RAFT TERM. From
   /// 3.6 on, the last of three sizes is the quota.
-  private static func status(_ cells: [String]) -> EtcdMember? {
+  private static func status(_ cells: [String]) -> ListedMember? {
     guard cells.count >= 7, let id = EtcdID(hexadecimal: cells[1]),
       cells[2].count(where: { $0 == "." }) >= 2,
       let first = cells.dropFirst(4).firstIndex(where: { Bool($0) != nil }),
       let term = cells[first...].lazy.compactMap({ UInt64($0) }).first
     else { return nil }
-    var member = EtcdMember(id: id)
+    var member = ListedMember(id: id)
     member.addHost(of: cells[0])
     (member.version, member.term) = (cells[2], Double(term))
     (member.isLeader, member.isLearner) = (cells[first] == "true", cells[first + 1] == "true")
@@ -102,15 +102,15 @@ struct EtcdRow {
     return abs(whole / unit - number) <= (number < 10 ? 0.05 : 0.5) ? whole : number * unit
   }
 
-  private static func health(_ cells: [String], line: String) -> EtcdMember? {
+  private static func health(_ cells: [String], line: String) -> ListedMember? {
     if cells.count >= 4, cells[0].contains(":"), let isHealthy = Bool(cells[1]) {
-      return EtcdMember(endpoint: cells[0], isHealthy: isHealthy)
+      return ListedMember(endpoint: cells[0], isHealthy: isHealthy)
     }
     let words = line.split(separator: " ", maxSplits: 3)
     guard words.count > 2, words[1] == "is", ["healthy:", "unhealthy:"].contains(words[2]) else {
       return nil
     }
-    return EtcdMember(endpoint: String(words[0]), isHealthy: words[2] == "healthy:")
+    return ListedMember(endpoint: String(words[0]), isHealthy: words[2] == "healthy:")
   }
 }
 

@@ -1,0 +1,47 @@
+import ClusterTesting
+import FedsimTestSupport
+import XCTest
+
+/// Properties of fedsim's federation on random cloud regions, under network, disk, clock and
+/// process faults. Every trial also has the checks of `fedsim check --federation`, such as
+/// convergence. `FEDSIM_RUNS` sets the number of trials, and `FEDSIM_SEED` repeats one.
+final class FederationProperties: XCTestCase {
+  private typealias Property = ClusterInvariant<FederatedCluster>
+
+  private func check(
+    _ property: Property, under strategy: FederatedCluster.Strategy, function: String = #function
+  ) throws {
+    let runs = LongRun.isFull ? 40 : 1
+    try simulate(
+      FederatedCluster.self, options: .init(strategy), runs: runs, invariants: [property],
+      function: function
+    ) {
+      ($0.regions, $0.fixtures) = (.any(3), .none)
+      // Other tests check determinism, which would run the only trial twice.
+      $0.checks.remove(.deterministic)
+    }
+  }
+
+  func testACopyHasOnlyValuesThatItsOwnerHasHeld() throws {
+    let property = Property.always("copies come from the owner", remembering: Set<Int64>()) {
+      clusters, written in
+      if let value = clusters[NodeID(0)]?.value(ofObject: 0) { written.insert(value) }
+      return clusters.compactMap { $0.value(ofObject: 0) }.allSatisfy(written.contains)
+    }
+    try check(property, under: .peerWatch)
+  }
+
+  func testAHubNeverGivesASecretToTheClusterThatMustNotHaveIt() throws {
+    let property = Property.always("secrets stay away") { clusters in
+      clusters[NodeID(clusters.memberCount - 1)]?.value(ofObject: 2) == nil
+    }
+    try check(property, under: .hubPush)
+  }
+
+  func testNoClusterDiscoversEndpointsInTheHubWhichExportsNone() throws {
+    let property = Property.always("only exporters are discovered") { clusters in
+      clusters.allSatisfy { !$0.discoveredClusters.contains(NodeID(0)) }
+    }
+    try check(property, under: .karmada)
+  }
+}
