@@ -46,13 +46,10 @@ final class RaftProperties: XCTestCase {
   }
 
   func testMembersThatHaveAppliedTheSameEntriesHoldTheSameValue() throws {
-    let property = Property.always("stores agree", showing: { $0.value(ofKey: 0) as Any }) {
-      members in
-      let values = members.map { $0.value(ofKey: 0) }
-      return members.indices.allSatisfy { a in
-        (0..<a).allSatisfy {
-          members[$0].appliedIndex != members[a].appliedIndex || values[$0] == values[a]
-        }
+    let property = Property.always("stores agree", showing: \.appliedIndex) { members in
+      let states = members.map { (applied: $0.appliedIndex, value: $0.value(ofKey: 0)) }
+      return states.allSatisfy { a in
+        states.allSatisfy { b in a.applied != b.applied || a.value == b.value }
       }
     }
     try check(property)
