@@ -81,9 +81,11 @@ public struct FailureReport {
     }
     // A candidate and a voter each sync their vote.
     guard timeout < network.longestRoundTrip + network.sync * 2 else { return nil }
-    return need + ", the longest one takes \(network.longestRoundTrip.roundedText) and a sync "
-      + "\(network.sync.roundedText), but the election timeout is only \(timeout.text); members "
-      + "time out before responses arrive, so raise electionTimeout to about ten round trips"
+    let advised = (network.longestRoundTrip + network.sync) * 10
+    return need + ", the longest one takes \(network.longestRoundTrip.roundedText) and a sync on "
+      + "this trial's disk \(network.sync.roundedText), but the election timeout is only "
+      + "\(timeout.text); members time out before responses arrive, so raise electionTimeout to "
+      + "about \(advised.roundedText), which is ten such round trips and syncs"
   }
 
   /// The regions if the test has named them, and all delays if a latency limit was exceeded.
