@@ -111,7 +111,7 @@ swift build --product userPackageTests >log 2>&1 || fail
 check DependentTests 'Executed 1 test, with 0 f'
 FEDSIM_RUNS=${FEDSIM_RUNS:-1} check EtcdTests 'Executed 1 test, with 0 f'
 if [ $# = 1 ]; then
-  check ScenarioTests 'Executed 2 tests, with 0 f'
-  check ScenarioSuite 'with 2 tests .*passed'
+  check 'ScenarioTests|ScenarioSuite' 'Executed 2 tests, with 0 f'
+  grep -q 'with 2 tests .*passed' log || fail
 fi
 echo "A package that depends on fedsim builds and passes its tests."
