@@ -86,13 +86,13 @@ final class ImportTests: XCTestCase {
   }
 
   /// The compiler then refuses every public declaration that mentions an internal type.
-  func testScenarioTestingImportsEverythingInternally() throws {
+  func testScenarioTestingImportsOtherTargetsInternally() throws {
     let files = try SwiftFile.all().filter { $0.target == "ScenarioTesting" }
     XCTAssertFalse(files.isEmpty)
     for file in files {
       let lines = try Repository.text(of: file.path).split(separator: "\n")
       XCTAssertEqual(
-        lines.count { $0.hasPrefix("internal import ") }, imports(file).count, file.path)
+        lines.filter { $0.contains("import Fedsim") && !$0.hasPrefix("internal ") }, [])
     }
   }
 

@@ -1,7 +1,7 @@
 internal import FedsimJSON
 internal import FedsimScenarioFormat
-internal import Foundation
-internal import Synchronization
+import Foundation
+import Synchronization
 
 /// The library's access to files, the environment and threads.
 enum Outside {

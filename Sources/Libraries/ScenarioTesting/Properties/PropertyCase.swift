@@ -1,4 +1,4 @@
-internal import Synchronization
+import Synchronization
 
 /// The runs and warnings of one evaluation of a property.
 final class PropertyCase: Sendable {
