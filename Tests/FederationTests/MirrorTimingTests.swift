@@ -35,6 +35,23 @@ final class MirrorTimingTests: XCTestCase {
     XCTAssertEqual(deaths(harness), 0)
   }
 
+  func testMessagesBehindALostFrameDoNotKeepAStreamAlive() {
+    let stream = StreamID.attempt(2)
+    let frame = EventFrame(after: Revision(2), through: Revision(3), asOf: nil, events: [])
+    let messages: [FederationMessage] = [
+      .pong(stream, after: Revision(2)), .bookmark(stream, frame), .events(stream, frame),
+    ]
+    for message in messages {
+      var harness = MirrorHarness()
+      harness.beginWatch([], revision: 1)
+      XCTAssertEqual(harness.stream, stream)
+      harness.runTimers(until: .seconds(40))
+      harness.receive(message)
+      harness.runTimers(until: .seconds(45))
+      XCTAssertEqual(deaths(harness), 1, "\(message)")
+    }
+  }
+
   /// defaultBackoffReset of client-go's reflector: 2 min.
   func testAnInformerRemembersItsWaitsForTwoMinutes() {
     var settings = PeerWatchSettings(backoff: PeerWatchSettings.informerBackoff)

@@ -179,9 +179,12 @@ extension Member {
       }
     }
     if result.revision > before { notifyWatches(output: &output) }
+    if case .noSpace? = result.error, store.alarms.isEmpty { output.isAlarmDue = true }
     if request != .none, EntryHead.isAnswered(by: id, incarnation, entry.data) {
       if request == .revoke {
         revokeApplied()
+      } else if EntryHead.isRefusal(entry.data) {
+        output.refusals.append((request, .noSpace))
       } else {
         output.writes.append(
           MemberOutput.AppliedWrite(request: request, index: entry.index, result: result))

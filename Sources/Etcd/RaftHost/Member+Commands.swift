@@ -10,6 +10,10 @@ extension Member {
     request: MemberRequestID,
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
+    // A request in a session may be the retry of one that has already taken effect.
+    if session == .none, store.isOverQuota(for: command) {
+      return refuseOverQuota(request, at: now, books: &books, output: &output)
+    }
     var data = EntryHead.encode(
       request, server: id, incarnation: incarnation, capacity: CommandCoding.stride)
     if session != .none {

@@ -208,6 +208,9 @@ public struct Member: Sendable {
     _ mutations: [Mutation], request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
     output: inout MemberOutput
   ) {
+    if store.isOverQuota(for: .mutations(mutations)) {
+      return refuseOverQuota(request, at: now, books: &books, output: &output)
+    }
     var data = EntryHead.encode(
       request, server: id, incarnation: incarnation,
       capacity: mutations.count * CommandCoding.stride)

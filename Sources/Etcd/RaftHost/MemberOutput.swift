@@ -31,6 +31,8 @@ public struct MemberOutput: Sendable {
     case leaderChanged
     /// A read round had no answer in time ("etcdserver: request timed out").
     case timedOut
+    /// The write would exceed the quota ("etcdserver: mvcc: database space exceeded").
+    case noSpace
   }
   public enum RoleChange: Hashable, Sendable {
     case leader(Term)
@@ -53,6 +55,9 @@ public struct MemberOutput: Sendable {
   public var strangers: [MemberID] = []
   /// It applied its own removal and is to stop a second later (etcd server.go, stopWithDelay).
   public var isRemoved = false
+  /// Whether it has applied a write beyond its quota, so that `noSpaceAlarm` must be proposed
+  /// (etcd server.go, applyEntryNormal).
+  public var isAlarmDue: Bool = false
   public var roleChanges: [RoleChange] = []
   /// With asynchronous storage: what is to be made durable, in order; `appendCompleted` must be
   /// called for each.
@@ -102,7 +107,7 @@ public struct MemberOutput: Sendable {
     refusals.empty()
     membership.empty()
     strangers.empty()
-    (isRemoved, forwardsProposals) = (false, false)
+    (isRemoved, forwardsProposals, isAlarmDue) = (false, false, false)
     roleChanges.empty()
     appends.empty()
     applied.empty()

@@ -22,6 +22,8 @@ import FedsimSimKernel
 /// answers. The mutations follow (`CommandCoding`).
 enum EntryHead {
   static let size = 16
+  /// The offset of the byte that marks a NOSPACE alarm which stands in for a refused request.
+  private static let refusalOffset: Int = 11
 
   static func encode(
     _ request: MemberRequestID, server: MemberID, incarnation: UInt32, capacity: Int
@@ -29,6 +31,7 @@ enum EntryHead {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(size + capacity)
     bytes.append(word: request.rawValue, count: 8)
+    precondition(server.rawValue < 1 << 24, "a member ID must leave room for the refusal mark")
     bytes.append(word: server.rawValue, count: 4)
     bytes.append(word: UInt64(incarnation), count: 4)
     return bytes
@@ -39,12 +42,15 @@ enum EntryHead {
   }
 
   static func server(in bytes: [UInt8]) -> MemberID {
-    MemberID(bytes.word(at: 8, count: 4))
+    MemberID(bytes.word(at: 8, count: 3))
   }
+
+  static func markAsRefusal(_ bytes: inout [UInt8]) { bytes[refusalOffset] = 1 }
+  static func isRefusal(_ bytes: [UInt8]) -> Bool { bytes[refusalOffset] == 1 }
 
   /// Whether this life of this member answers the entry's request.
   static func isAnswered(by server: MemberID, _ incarnation: UInt32, _ bytes: [UInt8]) -> Bool {
-    bytes.word(at: 8, count: 4) == server.rawValue
+    Self.server(in: bytes) == server
       && bytes.word(at: 12, count: 4) == UInt64(incarnation)
   }
 }

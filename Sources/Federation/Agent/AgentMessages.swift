@@ -41,7 +41,7 @@ public enum AgentMessage: Equatable, Sendable {
   case write(RemoteWrite)
   /// The write with this number is stored.
   case written(UInt64)
-  /// The connection for the write with this number was refused.
+  /// The write with this number, or its connection, was refused.
   case unwritten(UInt64)
   /// A heartbeat, with the time by the sender's clock.
   case renewal(SimTime)

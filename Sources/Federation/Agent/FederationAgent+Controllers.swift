@@ -100,8 +100,12 @@ extension FederationAgent {
       case .committed: carryOut(writer.committed(token.number), &context)
       case .rejected:
         carryOut(writer.rejected(token.number, context.store, context.catalogue), &context)
-      case .unknown:
+      case .unknown, .noSpace:
         guard let lost = writer.lost(token.number) else { return }
+        // The caller gets the error at once, and backs off without waiting for its timeout.
+        if case .noSpace = outcome, let error = AgentMessage.write(lost.write).refusal {
+          context.effects.append(.send(error, to: lost.caller, .control))
+        }
         if calls?.purpose == .copies {
           // A hub that pushes reports for its members: it asks them again.
           calls?.add(lost.write.object, for: lost.caller, at: context.now)

@@ -105,7 +105,8 @@ extension FederationAgent.Input {
     case .started, .controllersStarted, .serversStarted, .storeAdvanced: true
     case .message(.stream(let message), _): message.isForServer
     case .message(.write, _), .message(.renewal, _), .message(.probe, _), .wake(.server): true
-    case .committed(let token, _), .rejected(let token), .outcomeUnknown(let token):
+    case .committed(let token, _), .rejected(let token), .outcomeUnknown(let token),
+      .noSpace(let token):
       token.part == .writer
     case .message, .wake, .workloadChanged, .controllersStopped, .mirrorExited, .mirrorRestarted:
       false

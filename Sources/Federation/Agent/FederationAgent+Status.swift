@@ -33,6 +33,7 @@ extension FederationAgent {
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
   public var hubBlocker: ProgressBlocker? {
     guard let hub else { return nil }
+    guard hub.isCacheSynced else { return .listing }
     if let calls, calls.waitingCount > hub.waitingCount { return calls.blocker }
     if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
     return hub.areWorkersBusy ? .workers : calls?.blocker
@@ -41,6 +42,7 @@ extension FederationAgent {
   /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
   public func mirrorBlocker(of source: ClusterID) -> ProgressBlocker? {
     guard let i = mirror(of: source) else { return nil }
+    if mirrors[i].pending?.retryAt != nil { return .retryBackoff }
     if mirrors[i].allowedAt < .distantFuture {
       return mirrors[i].linkAllowance?.nextToken == mirrors[i].allowedAt
         ? .exportLimit : .writeLimit
@@ -82,9 +84,22 @@ extension FederationAgent {
     set { limits.isCounting = newValue }
   }
 
-  /// Returns whether the mirror of `source` has asked for a watch, and has no answer yet.
-  package func isOpeningWatch(of source: ClusterID) -> Bool {
-    mirror(of: source).map { mirrors[$0].reflector.phase == .opening } ?? false
+  /// Returns when the watch of `source` times out if it stays silent; nil without such a watch.
+  package func watchDeadline(of source: ClusterID) -> SimTime? {
+    guard let i = mirror(of: source), mirrors[i].reflector.phase == .watching else { return nil }
+    return mirrors[i].reflector.nextDeadline
+  }
+
+  /// Returns when the server for `importer` next repeats a frame whose acknowledgment is overdue;
+  /// nil if there is no such frame.
+  package func nextRetransmission(to importer: ClusterID) -> SimTime? {
+    guard let i = server(for: importer), servers[i].window.isRecovering else { return nil }
+    return servers[i].window.retransmitAt
+  }
+
+  /// Returns whether a call that this agent sent to `target` before `time` is still unanswered.
+  package func awaitsCall(to target: ClusterID, sentBefore time: SimTime) -> Bool {
+    calls?.hasCallInFlight(to: target, sentBefore: time) ?? false
   }
 
   /// Returns whether the mirror of `source` has a connection that has not failed.

@@ -19,6 +19,8 @@ public struct FederationAgent: Sendable {
     case rejected(CommitToken)
     /// Nobody knows whether it was or will be applied.
     case outcomeUnknown(CommitToken)
+    /// etcd has answered NOSPACE. The transaction that first exceeds the quota is still applied.
+    case noSpace(CommitToken)
     /// The member it reads from has applied more, or it reads from another member now.
     case storeAdvanced
     case wake(AgentComponent)
@@ -181,6 +183,7 @@ public struct FederationAgent: Sendable {
     case .committed(let token, let at):
       (component, result) = (token.part, .committed(token, at: at))
     case .outcomeUnknown(let token): (component, result) = (token.part, .outcomeUnknown(token))
+    case .noSpace(let token): (component, result) = (token.part, .noSpace(token))
     case .rejected(let token):
       guard case .mirror(let origin) = token.part else { return nil }
       let cursor = context.store.record(of: context.catalogue.cursorKey(of: origin))
@@ -258,6 +261,7 @@ public struct FederationAgent: Sendable {
     case .committed(let token, let revision): ended(token, .committed(at: revision), &context)
     case .rejected(let token): ended(token, .rejected, &context)
     case .outcomeUnknown(let token): ended(token, .unknown, &context)
+    case .noSpace(let token): ended(token, .noSpace, &context)
     case .storeAdvanced: readNews(&context)
     case .wake(let part): wake(part, &context)
     }
@@ -267,6 +271,7 @@ public struct FederationAgent: Sendable {
     case committed(at: Revision)
     case rejected
     case unknown
+    case noSpace
   }
 
   func server(for cluster: ClusterID) -> Int? {

@@ -95,6 +95,10 @@ struct RemoteCalls: Sendable {
       ?? (queue.isSaturated ? .workers : queue.waitingCount > 0 ? .retryBackoff : nil)
   }
 
+  func hasCallInFlight(to target: ClusterID, sentBefore time: SimTime) -> Bool {
+    inFlight.prefix { $0.attempt.sentAt < time }.contains { items[$0.0].target == target }
+  }
+
   /// Queues the record of `object` in `target`, which may be out of date.
   mutating func add(
     _ object: KeyID, for target: ClusterID, after change: CopyChange? = nil, at time: SimTime

@@ -77,7 +77,8 @@ public enum FederationMessage: Equatable, Sendable {
   case page(StreamID, ListPage)
   /// The history asked for was compacted: list, then watch.
   case gone(StreamID, compacted: Revision)
-  case pong(StreamID)
+  /// The answer to a ping. On a watch, it follows the frames up to the revision `after`.
+  case pong(StreamID, after: Revision = Revision(0))
   case closed(StreamID, CloseReason)
 
   /// The stream it belongs to.
@@ -85,7 +86,7 @@ public enum FederationMessage: Equatable, Sendable {
     switch self {
     case .open(let stream, _), .nextPage(let stream, _), .acknowledge(let stream, _, _),
       .ping(let stream), .opened(let stream, _), .events(let stream, _),
-      .bookmark(let stream, _), .page(let stream, _), .gone(let stream, _), .pong(let stream),
+      .bookmark(let stream, _), .page(let stream, _), .gone(let stream, _), .pong(let stream, _),
       .closed(let stream, _):
       stream
     }

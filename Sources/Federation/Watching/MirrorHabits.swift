@@ -8,7 +8,7 @@ public struct MirrorHabits: OptionSet, Equatable, Sendable {
   public static let keepsUnlisted = MirrorHabits(rawValue: 1)
   /// After a restart it does not know how far it was, and lists.
   public static let forgetsCursor = MirrorHabits(rawValue: 2)
-  /// It ends without a word when the history that it needs is compacted.
+  /// It exits when the history that it needs is compacted, or its destination is out of space.
   public static let stopsWhenGone = MirrorHabits(rawValue: 4)
   /// After a stream that fell silent it lists, though it knows how far it was. Where a connection
   /// was refused, or ended in order, it goes on from there.

@@ -72,6 +72,22 @@ extension PeerMirror {
     firstPing = nil
   }
 
+  /// Returns whether `message` was sent after a frame that is still missing. TCP buffers and
+  /// acknowledges such a message but does not deliver it, so it does not reset the idle timeout.
+  mutating func holdIfOutOfOrder(_ message: FederationMessage, _ context: inout AgentContext)
+    -> Bool
+  {
+    guard reflector.phase == .watching else { return false }
+    switch message {
+    case .pong(_, let after): return after > inbox.received
+    case .events(_, let frame), .bookmark(_, let frame):
+      guard frame.after > inbox.received else { return false }
+      receiveFrame(frame, &context)
+      return true
+    default: return false
+    }
+  }
+
   mutating func receiveFrame(_ frame: EventFrame, _ context: inout AgentContext) {
     guard reflector.phase == .watching else { return }
     if frame.events.isEmpty {

@@ -24,6 +24,8 @@ public struct PeerMirror: Sendable {
     case rejected(CommitToken, cursor: Store.KeyRecord?)
     /// Nobody knows whether it was or will be applied (no leader, no answer).
     case outcomeUnknown(CommitToken)
+    /// The importer's etcd has answered NOSPACE.
+    case noSpace(CommitToken)
     case wake
     /// The process has exited beside the source, or is started again after an exit.
     case exited, restarted
@@ -154,6 +156,7 @@ public struct PeerMirror: Sendable {
       receive(message, &context)
     case .committed(let token, let revision): commitSucceeded(token, revision, &context)
     case .rejected(let token, let record): commitRejected(token, record, &context)
+    case .noSpace(let token): handleNoSpace(token, &context)
     case .outcomeUnknown(let token):
       if settings.process != nil, pending?.token == token {
         exit(&context)
@@ -205,6 +208,18 @@ public struct PeerMirror: Sendable {
     connect(&context)
   }
 
+  /// Ends a make-mirror whose copies have been refused. Other mirrors repeat the transaction later.
+  private mutating func handleNoSpace(_ token: CommitToken, _ context: inout AgentContext) {
+    guard let commit = pending, commit.token == token else { return }
+    // A real make-mirror has no cursor, so a transaction with nothing else cannot end it.
+    let hasCopies = commit.mutations.count > 1 || inbox.waitingEvents.first != nil
+    if settings.habits.contains(.stopsWhenGone), hasCopies {
+      exit(&context)
+    } else {
+      commitUnknown(token, context.now)
+    }
+  }
+
   /// Ends the process after an error, as etcdctl make-mirror does.
   private mutating func exit(_ context: inout AgentContext) {
     endStream()
@@ -244,6 +259,7 @@ public struct PeerMirror: Sendable {
   }
 
   private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {
+    if holdIfOutOfOrder(message, &context) { return }
     reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: context.now)
     switch message {
     case .opened: watchRuns(&context)

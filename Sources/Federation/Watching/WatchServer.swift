@@ -73,8 +73,8 @@ public struct WatchServer: Sendable {
       limit: settings.isBesideSource ? 1 : settings.windowFrames, retransmit: settings.retransmit)
   }
 
-  /// Whether the connection of a make-mirror waits for a retransmission. TCP then sends nothing
-  /// else, not even the answer to a ping.
+  /// Whether the connection of a make-mirror waits for a retransmission. TCP then sends no new
+  /// frames.
   var isStalled: Bool { settings.process != nil && window.isRecovering }
 
   /// Whether a watch runs, as far as the server knows.
@@ -145,8 +145,7 @@ public struct WatchServer: Sendable {
       }
       if window.isEmpty { writeDeadline = .distantFuture }
       sendNews(&context)
-    case .ping where isStalled: break
-    case .ping: context.send(.pong(stream), to: importer, .heartbeat)
+    case .ping: context.send(.pong(stream, after: sent), to: importer, .heartbeat)
     case .open, .opened, .events, .bookmark, .page, .gone, .pong, .closed: break
     }
   }

@@ -3,5 +3,5 @@ package enum Release {
   package static let version: String = "0.7.0"
   /// The version of the simulation's behavior. Raise it whenever the same scenario and seed give a
   /// different run than before.
-  package static let traceFormat: Int = 8
+  package static let traceFormat: Int = 9
 }

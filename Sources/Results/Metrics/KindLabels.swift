@@ -114,9 +114,19 @@ public enum LagCause: String, CaseIterable, Sendable {
   case connectRetry
   /// A mirror has restarted from a full list, which does not say what was deleted or overwritten.
   case skipped
+  /// A cluster on the way has reached its quota, and refuses writes.
+  case quota
+  /// An outage is over, but TCP's retransmission timer has backed off during it.
+  case retransmissionBackoff
+  /// An agent waits before it repeats a write to its own cluster that has failed.
+  case copyRetry
+  /// A hub waits for a call that was lost in an outage to time out.
+  case lostCall
+  /// The controllers of a hub have started, and wait until their caches are filled.
+  case hubStart
 
   /// Whether nothing can be replicated at all.
-  public var isOutage: Bool { self == .outage || self == .agentRestart }
+  public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }
 
   /// Whether the cause limits throughput, so that too many changes overload it.
   public var limitsThroughput: Bool {

@@ -4,7 +4,7 @@ extension Metric {
     .commits, .elections, .leaderChanges, .stepDowns, .leaderless, .preVotes, .candidacies, .term,
     .led,
     .catchUp, .startUp, .queueWait, .overloadOffered, .overloadAchieved, .overloadStart,
-    .overloadDuration, .databaseSize, .stepTime,
+    .overloadDuration, .databaseSize, .alarms, .stepTime,
     .stepsFailed, .lostWrites, .lostSpan, .downtime, .walFsync, .backendCommit, .wanBytes,
     .zoneBytes, .wanMessages,
   ]
@@ -83,6 +83,9 @@ extension Metric {
   public static let databaseSize = Metric(
     .scalar, "store.size", "database size", .bytes, .lower, [.cluster], aliases: ["size"],
     meaning: "Size of the largest member database in an etcd cluster at the end of the run.")
+  public static let alarms: Metric = Metric(
+    .scalar, "store.alarms", "NOSPACE alarms", .count, .lower, [.cluster],
+    meaning: "Number of times that an etcd cluster reached its quota and began to refuse writes.")
   public static let stepTime = Metric(
     .distribution, "operator.step", "operator step duration", .duration, .lower, [.cluster, .kind],
     aliases: ["step"], needs: [.steps],

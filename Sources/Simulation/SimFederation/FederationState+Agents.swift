@@ -117,6 +117,12 @@ extension FederationState {
     stepAgent(commit.cluster, .outcomeUnknown(commit.token), &engine)
   }
 
+  /// Tells the agent that waits for a transaction, if any, that its cluster is out of space.
+  public mutating func reportNoSpace(_ number: CommitNumber, _ engine: inout Engine) {
+    guard let commit = transport.takeCommit(number) else { return }
+    stepAgent(commit.cluster, .noSpace(commit.token), &engine)
+  }
+
   /// Times out the transactions of `cluster` whose deadline has passed.
   mutating func expireCommits(in cluster: ClusterID, _ engine: inout Engine) {
     while let number = transport.popExpiredCommit(of: cluster, at: engine.now) {

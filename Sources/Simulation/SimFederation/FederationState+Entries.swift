@@ -10,6 +10,7 @@ extension FederationState {
   /// Handles the entries in the output of member `m`, and notifies the agent that reads its store.
   public mutating func handleAppliedEntries(at m: MemberIndex, _ engine: inout Engine) {
     let cluster = engine.cluster(of: m)
+    if engine.groups[cluster].alarmCount > 0 { publishAgainIfDisarmed(at: m, &engine) }
     // Most entries of a Kubernetes cluster are not the agent's, and wait for its next step.
     if transport.isFull[cluster], engine.output.applied.allSatisfy({ isForeign($0, engine) }) {
       return hasForeignChanges.insert(cluster)

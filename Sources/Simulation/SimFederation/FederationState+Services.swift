@@ -5,6 +5,7 @@ import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
 import FedsimSimEngine
+import FedsimSimKernel
 
 // The events of pods and services.
 extension FederationState {
@@ -52,6 +53,22 @@ extension FederationState {
         published != ready[service][cluster]
       else { continue }
       setEndpoints(service, cluster, ready: ready[service][cluster], &engine)
+    }
+  }
+
+  /// Repeats the exports that the NOSPACE alarm has refused, if member `m` has just disarmed it.
+  mutating func publishAgainIfDisarmed(at m: MemberIndex, _ engine: inout Engine) {
+    let cluster = engine.cluster(of: m)
+    guard transport.localMembers[cluster] == m, engine.members[m].store.alarms.isEmpty,
+      engine.output.applied.contains(where: { $0.result?.effect == .alarmed })
+    else { return }
+    for service in ready.indices where directory.clusters(of: service).contains(cluster) {
+      let published = directory.readyEndpoints(
+        of: service, in: cluster, seenBy: engine.members[m].store)
+      let exportTime = plan.services[service].exportedAt[cluster.number] ?? .zero
+      if published != ready[service][cluster], .zero + exportTime <= engine.now {
+        export(service, from: cluster, &engine)
+      }
     }
   }
 

@@ -168,6 +168,7 @@ struct ClusterMetrics: Sendable {
           .preVotes: cluster.preVotes, .candidacies: cluster.candidacies,
           .term: members.map { Int64(clamping: engine.members[$0].node.term.rawValue) }.max(),
           .databaseSize: members.map { engine.members[$0].store.backendSize }.max(),
+          .alarms: engine.groups[id].alarmCount,
         ])
       for member in members {
         let labels = plan.labels(cluster: id, region: engine.region(of: member))

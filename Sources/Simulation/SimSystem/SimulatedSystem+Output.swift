@@ -52,6 +52,10 @@ extension SimulatedSystem {
     case (.client(let id), .read(let trace)): context.respond(toRead: id, trace, from: member)
     case (.client(let id), .refused(let reason)):
       context.fail(id, from: member, RequestFailure(reason))
+    case (.federation(let commit), .refused(.noSpace)):
+      context.federation?.reportNoSpace(commit, &context.engine)
+    case (.federation(let commit), .applied(let write)) where write.result.error == .noSpace:
+      context.federation?.reportNoSpace(commit, &context.engine)
     case (.federation(let commit), .applied(let write)):
       let revision = write.result.succeeded ? write.result.revision : nil
       context.federation?.completeCommit(commit, at: revision, &context.engine)

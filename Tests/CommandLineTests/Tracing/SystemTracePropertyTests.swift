@@ -81,6 +81,37 @@ final class SystemTracePropertyTests: XCTestCase {
     XCTAssertGreaterThan(copies, 0)
   }
 
+  func testTheCausesOfALagAddUpToIt() throws {
+    try LongRun.require()
+    var lateCopies = 0
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 12, long: 400)) { draws in
+      let watch = "peerWatch, streamDeadAfter: \(draws.int(in: 5...60))s"
+      let fault = draws.pick([
+        "partition, isolate: eu-west-1", "partition, oneWay: true, from: us-east-1, to: eu-west-1",
+        "regionLoss, region: eu-west-1", "regionLoss, region: us-east-1",
+      ])
+      let text = """
+        duration: 2m
+        seed: \(draws.int(in: 1...1_000))
+        regions: [us-east-1, eu-west-1]
+        groups: [{ name: local, perRegion: 1 }]
+        federation: { strategy: \(draws.oneIn(2) ? watch : draws.pick(Self.strategies)) }
+        load: [{ from: us-east-1, arrivals: { poisson: \(draws.pick([1, 20]))/s } }]
+        faults: [{ at: 10s, for: \(draws.int(in: 3...40))s, kind: \(fault) }]
+        """
+      let trace = try XCTUnwrap(PrintedTrace.of(text, ["--follow", "object", "--at", "11s"]))
+      guard let nanoseconds = trace.arrivals?.first?.lag else { return }
+      let waits: [Double] = trace.steps.compactMap { step in
+        step.text.firstMatch(of: /held up ([0-9.]+) s/).flatMap { Double($0.1) }
+      }
+      // The trace rounds each wait, and omits those below a second or a twentieth of the lag.
+      let lag = Double(nanoseconds) / 1e9
+      XCTAssertEqual(waits.reduce(0, +), lag, accuracy: 2 + lag / 20, text)
+      if lag > 10 { lateCopies += 1 }
+    }
+    XCTAssertGreaterThan(lateCopies, 0)
+  }
+
   func testAnOutageEndsWithTheDowntimeOfTheScorecard() throws {
     _ = try Programs.release()
     let rows: [ScoreRow] = [

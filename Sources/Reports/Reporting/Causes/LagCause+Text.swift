@@ -48,6 +48,12 @@ extension LagCause {
     case .reconnectBackoff: RootCause("the backoff before a watch reconnects", .watchBackoff)
     case .connectRetry: RootCause("the growing wait between attempts to connect", nil)
     case .deadStream: RootCause("a dead watch stream that is not yet detected", .streamDeadAfter)
+    case .retransmissionBackoff:
+      RootCause("the wait for TCP's next retransmission after the outage", nil)
+    case .quota: outcome.exhaustedQuota
+    case .hubStart: RootCause("a restarted hub that is filling its caches", nil)
+    case .copyRetry: RootCause("an agent's backoff after a failed write", nil)
+    case .lostCall: RootCause("the hub waiting for a lost call to time out", nil)
     case .relist: RootCause("agents fetching full lists", .keyCount)
     case .listInterval: RootCause("the interval between full lists", .listEvery)
     case .rollout: RootCause("the staged rollout", .soak)
@@ -74,6 +80,16 @@ extension LagCause {
 }
 
 extension Outcome {
+  /// The NOSPACE alarm as a cause, with the clusters that have raised it.
+  var exhaustedQuota: RootCause {
+    let full = clusters.map(\.name).filter { total(.alarms, filter: Labels(.cluster, $0)) > 0 }
+    let place =
+      full.count == 1 ? "the cluster \(withoutProvider(full[0]))" : "\(full.count) clusters"
+    let hasMirrorExited = settings[.hub] == nil && total(.agentExits) > 0
+    let effect = hasMirrorExited ? ", which makes the mirror exit" : ""
+    return RootCause("the NOSPACE alarm of \(place)\(effect)", .quota)
+  }
+
   /// Whether the cluster through which all changes pass was without a leader for the longest time.
   fileprivate var hasLostCenter: Bool {
     let worst = runs.flatMap { $0.wholeRunRecords(.leaderless) }.max { $0.scalar < $1.scalar }

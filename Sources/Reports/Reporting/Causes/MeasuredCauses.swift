@@ -270,7 +270,7 @@ package struct MeasuredCauses {
   }
 
   private func lag(_ row: ScoreRow) -> Breakdown? {
-    guard Overload(ofChangesIn: outcome) == nil else { return nil }
+    guard Overload(ofChangesIn: outcome) == nil || outcome.total(.alarms) > 0 else { return nil }
     let transit = causeOfTransit(in: row)
     // Results before 0.7 have the shares only for the whole run.
     let isOfPeriod = row.isNormal && outcome.total(.lagShare, phase: .normal) > 0

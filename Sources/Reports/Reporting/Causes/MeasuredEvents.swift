@@ -60,6 +60,12 @@ struct MeasuredEvents {
       let cause = RootCause("keepalives that do not get through within the TTL", .leaseTTL)
       return Reason(cause, in: outcome)
     }
+    // Without a fault, only refused writes make a mirror give up changes.
+    if row == .lostWrites, outcome.faults.isEmpty,
+      outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
+    {
+      return Reason(outcome.exhaustedQuota, in: outcome)
+    }
     if row == .lostUpdates {
       return Reason(
         RootCause("concurrent writes, of which only one is kept", .conflicts), in: outcome)

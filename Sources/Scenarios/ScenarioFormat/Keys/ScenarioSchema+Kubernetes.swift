@@ -230,7 +230,7 @@ extension ScenarioSchema {
     Key.stored(
       "etcdServers", \.etcdServers, .choice(), flag: "kube-apiserver --etcd-servers",
       "Whether an API server uses only its `local` etcd member, as under kubeadm, or `all` members "
-        + "in turn."
+        + "in turn, including one that is cut off from its leader."
     )
     .tuned("all", for: .api, .healthyNodes, risk: "Some requests then go to a distant member."),
     Key.stored(

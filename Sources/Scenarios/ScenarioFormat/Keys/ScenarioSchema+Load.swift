@@ -48,13 +48,15 @@ extension ScenarioSchema {
           FormerValue(name: "inTurn", currentName: "roundRobin"),
           FormerValue(name: "own", currentName: "nearestOnly"),
         ], resolvedName: "member",
-        "How clients choose an etcd member. `nearest` uses the nearest member that responds. "
-          + "`roundRobin` rotates over all members that respond, as clientv3 does. `nearestOnly` "
-          + "uses the nearest member even when it is down, like an API server with one etcd "
-          + "endpoint. `leader` uses the current leader."
+        "How clients choose an etcd member. `nearest` uses the nearest member that responds and "
+          + "knows a leader. `roundRobin` rotates over all members that it can connect to, even "
+          + "those without a leader, as clientv3 does. `nearestOnly` uses the nearest member even "
+          + "when it is down, like an API server with one etcd endpoint. `leader` uses the current "
+          + "leader."
       )
       .tuned(
-        "nearest", for: .api, .latency, as: "clients that use the nearest member that responds"),
+        "nearest", for: .api, .latency, as: "clients that use the nearest member that responds",
+        risk: "clientv3 needs a health check of your own for that."),
       Key.manual(
         "member", .reference("a member"),
         "The one etcd member that receives all requests of the load, as an alternative to "

@@ -80,7 +80,8 @@ extension ClientContext {
     }
     // The client has no connection to the member of another cluster that a request was forwarded
     // to.
-    send(id, to: operations[id].forwarder ?? member)
+    let entry = operations[id].forwarder ?? member
+    send(id, to: loads[operations[id].load].plan.memberChoice == .inTurn ? nil : entry)
     return false
   }
 

@@ -56,6 +56,7 @@ public enum RequestFailure: Hashable, Sendable {
     case .tooManyRequests: self = .tooManyRequests
     case .leaderChanged: self = .leaderChanged
     case .timedOut: self = .timedOut
+    case .noSpace: self = .etcd(.noSpace)
     }
   }
 

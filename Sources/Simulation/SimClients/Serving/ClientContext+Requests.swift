@@ -103,7 +103,7 @@ extension ClientContext {
         compares: [Compare(key, .equal, .modRevision(expected ?? Revision(0)))],
         success: [.put(PutRequest(key, value))], failure: [.range(RangeRequest(key))])
       propose(.txn(guarded), for: id, at: member)
-    case .put where mayExceedLimit(value, at: member):
+    case .put where value.sizeInBytes > 1 << 20:
       propose(.put(PutRequest(key, value)), for: id, at: member)
     case .put: propose(mutation: .put(key, value), for: id, at: member)
     case .compareAndSwap:
@@ -138,21 +138,17 @@ extension ClientContext {
     return keys.clamped(to: own.lower.index..<own.upper.index)
   }
 
-  /// Proposes `command` after the checks of etcd's server (v3rpc/key.go, v3rpc/quota.go).
+  /// Proposes `command` unless it exceeds etcd's limits on a request (v3rpc/key.go).
   public mutating func propose(_ command: Command, for id: OperationID, at member: MemberIndex) {
     guard ownsKey(of: id, member) else { return fail(id, from: member, .notOwner) }
     if let error = RequestLimits().refusal(of: command, engine.members[member].store.options) {
       return fail(id, from: member, .etcd(error))
     }
-    // Beyond the quota, the client gets its error once the alarm has been applied.
-    let isOverQuota = engine.members[member].store.isOverQuota(for: command)
-    if isOverQuota { operations[id].failure = .etcd(.noSpace) }
     if engine.members[member].knownLeader != .none { operations[id].times.proposed = now }
-    engine.propose(
-      isOverQuota ? noSpaceAlarmCommand(of: member) : command, request: id.request, at: member)
+    engine.propose(command, request: id.request, at: member)
   }
 
-  /// Proposes a small write, which cannot exceed any limit.
+  /// Proposes a small write, which cannot exceed those limits.
   private mutating func propose(mutation: Mutation, for id: OperationID, at member: MemberIndex) {
     guard ownsKey(of: id, member) else { return fail(id, from: member, .notOwner) }
     if engine.members[member].knownLeader != .none { operations[id].times.proposed = now }
@@ -168,19 +164,6 @@ extension ClientContext {
   /// Returns whether `id` comes from an API server, whose writes stay in its own cluster.
   private func isOfAPIServer(_ id: OperationID) -> Bool {
     loads[operations[id].load].plan.apiServerZone != nil
-  }
-
-  /// Returns whether `value` is over 1 MiB, or the member's database is within 32 MiB of its quota.
-  private func mayExceedLimit(_ value: Value, at member: MemberIndex) -> Bool {
-    value.sizeInBytes > 1 << 20
-      || engine.members[member].store.backendSize + 1 << 25
-        > engine.members[member].store.options.quotaInBytes
-  }
-
-  /// Returns the command with which `member` raises the NOSPACE alarm.
-  func noSpaceAlarmCommand(of member: MemberIndex) -> Command {
-    let alarm = StoreAlarm(member: engine.members[member].id.rawValue, .noSpace)
-    return .alarm(AlarmRequest(alarm, isRaised: true))
   }
 
   /// Changes or deletes a federated copy directly, bypassing the cluster that owns the object.

@@ -28,13 +28,7 @@ extension ClientContext {
       }
     }
     if let failure = operations[id].failure { return fail(id, from: member, failure) }
-    if let error = write.result.error {
-      // A write that is applied beyond the quota raises the alarm (server.go, applyEntryNormal).
-      if error == .noSpace, engine.members[member].store.alarms.isEmpty {
-        engine.proposeLater(noSpaceAlarmCommand(of: member), at: member)
-      }
-      return fail(id, from: member, .etcd(error))
-    }
+    if let error = write.result.error { return fail(id, from: member, .etcd(error)) }
     operations[id].revision = write.result.revision
     operations[id].isRejected = !write.result.succeeded
     if operations[id].kind == .update {

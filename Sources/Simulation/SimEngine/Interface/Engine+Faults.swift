@@ -11,6 +11,8 @@ public struct Disruptions: Sendable {
   /// The number of disruptions that are in force.
   public internal(set) var activeCount: Int = 0
   public internal(set) var lastEnded: SimTime = .zero
+  /// The last time at which a NOSPACE alarm was raised or disarmed; nil if none has been.
+  var lastAlarmChange: SimTime?
   /// The time at which the last partition healed or the last lost region came back.
   public internal(set) var lastHeal: SimTime = .beforeRun
   /// For each region, the number of active faults, and of those that can make members unreachable.
@@ -74,14 +76,17 @@ extension Engine {
     if begins, active.outages == 1 { disruptions.lastOutage[region] = (now, .distantFuture) }
   }
 
-  /// Whether a fault, an operator or packet loss may have delayed anything so far.
+  /// Whether a fault, an operator, an alarm or packet loss may have delayed anything so far.
   public var isDisturbed: Bool {
-    disruptions.hasOccurred || network.links.contains { $0.lossPartsPerMillion > 0 }
+    disruptions.hasOccurred || disruptions.lastAlarmChange != nil
+      || network.links.contains { $0.lossPartsPerMillion > 0 }
   }
 
-  /// Returns whether no disruption has been in force for more than `time`.
+  /// Returns whether no disruption and no NOSPACE alarm has been in force for more than `time`.
   public func isQuiet(for time: SimDuration) -> Bool {
-    disruptions.activeCount == 0 && now - disruptions.lastEnded > time
+    guard disruptions.activeCount == 0, now - disruptions.lastEnded > time else { return false }
+    guard let change = disruptions.lastAlarmChange else { return true }
+    return now - change > time && !groups.contains { $0.isOutOfSpace }
   }
 
   /// Returns whether a partition refuses connections from `source` to `target`.

@@ -1,3 +1,4 @@
+import FedsimKeyValue
 import FedsimRaftCore
 import FedsimRaftHost
 import FedsimResults
@@ -29,6 +30,7 @@ extension Engine {
     if isVerbose || tracedCluster != nil { emitDetails(of: member) }
     for i in 0..<output.roleChanges.count { handleRoleChange(of: member, output.roleChanges[i]) }
     if !output.applied.isEmpty { recordApplied(by: member) }
+    if output.isAlarmDue { proposeLater(members[member].noSpaceAlarm, at: member) }
   }
 
   /// Discards `output` after it has been dispatched.
@@ -69,8 +71,17 @@ extension Engine {
       if index > groups[cluster].highestApplied {
         groups[cluster].highestApplied = index
         groups[cluster].commitCount += 1
+        if case .alarmed? = output.applied[i].result?.effect { recordAlarms(of: member) }
       }
     }
+  }
+
+  /// Updates the NOSPACE state of the cluster of `member`, which is the first to apply a change.
+  @inline(never) private mutating func recordAlarms(of member: MemberIndex) {
+    let (cluster, isRaised) = (cluster(of: member), !members[member].store.alarms.isEmpty)
+    if isRaised, !groups[cluster].isOutOfSpace { groups[cluster].alarmCount += 1 }
+    groups[cluster].isOutOfSpace = isRaised
+    disruptions.lastAlarmChange = now
   }
 
   /// Schedules the stop of removed members. One that has applied its own removal stops a second

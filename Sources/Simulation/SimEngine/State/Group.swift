@@ -21,6 +21,9 @@ public struct Group: Sendable {
   public internal(set) var highestApplied: LogIndex = 0
   /// The number of distinct entries that have been applied.
   public internal(set) var commitCount: Int64 = 0
+  /// Whether the NOSPACE alarm is raised, and how often it has been.
+  public internal(set) var isOutOfSpace: Bool = false
+  public internal(set) var alarmCount: Int64 = 0
   /// The highest term in which a leader was elected.
   var term: Term = 0
   /// The processors that all members share; nil if each has its own.

@@ -62,6 +62,11 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
       .first { isKnown[$0] && restsUntil[$0] <= now }.map { members[$0] }
   }
 
+  /// Returns whether clients know `member`, and are not avoiding it after a failure.
+  public func isInUse(_ member: Member, at now: SimTime) -> Bool {
+    members.firstIndex(of: member).map { isKnown[$0] && restsUntil[$0] <= now } ?? false
+  }
+
   /// The members that clients know.
   @inlinable public var knownMembers: [Member] {
     members.indices.filter { isKnown[$0] }.map { members[$0] }

@@ -16,6 +16,8 @@ extension FederationState {
       transport.awaitStore(revision, for: number)
       deliverAwaitedCommits(in: cluster, &engine)
     case .commitEnded(let number, .comparisonFailed): completeCommit(number, at: nil, &engine)
+    case .commitEnded(let number, .failed) where engine.groups[cluster].isOutOfSpace:
+      reportNoSpace(number, &engine)
     case .commitEnded(let number, .failed): reportCommitOutcomeUnknown(number, &engine)
     case .agent(let member, let region, let isServing, let isLeader):
       transport.setServing(isServing, cluster)

@@ -59,7 +59,8 @@ public struct LagSampler: Sendable {
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
     if let hub = setup.authority, undelivered > copies {
-      let cause = isDown(hub, transport, engine) ? .outage : hubLagCause(transport) ?? .transit
+      let blocker = engine.groups[hub].isOutOfSpace ? .quota : hubLagCause(transport)
+      let cause = isDown(hub, transport, engine) ? .outage : blocker ?? .transit
       missing[cause, default: 0] += Int64(undelivered - copies)
     }
     let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
@@ -70,7 +71,7 @@ public struct LagSampler: Sendable {
     areWorkersHeldByOutage =
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
-    let hasOutage = missing[.outage] != nil || missing[.agentRestart] != nil
+    let hasOutage = ranked.contains { $0.key.isOutage }
     let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
     let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
     let made = Int64(ledger.committedCount)
@@ -130,11 +131,21 @@ public struct LagSampler: Sendable {
       let isRestarting = !transport.hubLeases[link.importer].isLeading
       return isRestarting && engine.disruptions.activeCount == 0 ? .agentRestart : .outage
     }
+    // A hub writes a Work for each copy, whereas any other source only serves a watch.
+    let isHubFull = link.origin == setup.authority && engine.groups[link.origin].isOutOfSpace
+    if isHubFull { return .quota }
+    for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
     if link.origin == setup.authority, let cause = hubLagCause(transport) {
       return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
     }
     for (from, to) in hops(of: link) {
       if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
+    }
+    let heal = engine.disruptions.lastHeal
+    if link.origin == setup.authority,
+      transport.agents[link.origin].awaitsCall(to: link.importer, sentBefore: heal)
+    {
+      return .lostCall
     }
     if setup.placement?.rollout != nil { return .rollout }
     switch setup.strategy {
@@ -156,6 +167,7 @@ public struct LagSampler: Sendable {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
     case .workers: .workers
+    case .listing: .hubStart
     case .retryBackoff: .retryBackoff
     default: nil
     }
@@ -177,6 +189,7 @@ public struct LagSampler: Sendable {
     case .claims: return .claims
     case .callLimit: return .callLimit
     case .stopped: return .mirrorStopped
+    case .retryBackoff: return .copyRetry
     case .reconnectBackoff:
       // A mirror of full lists also waits between two lists.
       return setup.strategy == .snapshotDiff && transport.agents[to].hasConnection(to: from)
@@ -190,7 +203,10 @@ public struct LagSampler: Sendable {
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
       // Once the watch has timed out, the silence is that of an attempt to reconnect.
-      return transport.agents[to].isOpeningWatch(of: from) ? .connectRetry : .deadStream
+      guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
+      // The timer that fires first ends the silence.
+      let retransmission = transport.agents[from].nextRetransmission(to: to) ?? .distantFuture
+      return retransmission < timeout ? .retransmissionBackoff : .deadStream
     case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
     }

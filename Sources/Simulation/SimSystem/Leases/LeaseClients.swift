@@ -42,6 +42,7 @@ struct LeaseClients: ClientKind {
     var nextKeepAlive: SimTime = .zero
     /// The time at which the client considers the lease lost unless a keepalive succeeds.
     var deadline: SimTime = .zero
+    var stream: KeepAliveStream = KeepAliveStream()
   }
 
   /// A request of one holder.
@@ -58,6 +59,8 @@ struct LeaseClients: ClientKind {
     var lease: KeyLeaseID
     /// The response to a keepalive: the TTL in seconds, or 0 if the lease no longer exists.
     var ttl: Int64 = 0
+    /// For a keepalive, the number of its stream and whether it opens that stream.
+    var stream: (number: UInt32, isNew: Bool)?
   }
 
   static let operations: [LoadPlan.Operation] = [.lease]
@@ -108,6 +111,7 @@ struct LeaseClients: ClientKind {
       .clusterRequestsQueued, .operatorActs, .runEnded:
       break
     case .memberStepped(let member):
+      lessors.recordKnownLeader(of: member, &context.engine)
       if context.engine.output.leasesChanged { lessors.handleLeaseChanges(at: member, &context) }
       respondToKeepAlives(&context)
       lessors.resumeRenewalsAfterApply(at: member, &context)
@@ -140,6 +144,11 @@ struct LeaseClients: ClientKind {
       let put = PutRequest(operation.key, operation.value, lease: request.lease)
       context.propose(.put(put), for: id, at: member)
     case .keepAlive:
+      let isNew = request.stream?.isNew == true
+      guard lessors.servesStream(isNew: isNew, at: member, &context.engine) else {
+        context.fail(id, from: member, .noLeader)
+        break
+      }
       lessors.beginRenewal(of: request.lease, for: id, at: member, &context)
       respondToKeepAlives(&context)
     }
@@ -152,6 +161,9 @@ struct LeaseClients: ClientKind {
   ) {
     let request = requests.take(id)
     let (holder, now) = (request.holder, context.now)
+    if let stream = request.stream {
+      holders[holder].stream.complete(operation, outcome, on: stream.number)
+    }
     guard outcome != .abandoned, holders[holder].generation == request.generation else { return }
     switch (request.kind, outcome) {
     case (.grant, .succeeded):
@@ -219,7 +231,10 @@ struct LeaseClients: ClientKind {
     let id = context.begin(operation, of: load, key: key, value: value, owner: self.id)
     requests[id] = Request(
       kind: kind, holder: index, generation: holder.generation, lease: holder.lease)
-    context.send(id)
+    guard case .keepAlive = kind else { return context.send(id) }
+    let (member, isNew) = holders[index].stream.route(of: load, &context)
+    requests[id]?.stream = (holders[index].stream.number, isNew)
+    context.send(id, to: member)
   }
 
   /// Responds to the keepalives for which the lessors have a result.

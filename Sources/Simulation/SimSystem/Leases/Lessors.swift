@@ -37,6 +37,8 @@ struct Lessors: Sendable {
     var awaitingApply: [(slot: UInt32, index: LogIndex)] = []
     /// The leader to which this member last forwarded a keepalive, and when.
     var lastForwarded: (leader: MemberIndex, at: SimTime)?
+    /// The time since which the member has known no leader; nil while it knows one.
+    var leaderlessSince: SimTime?
   }
 
   /// The time after which an idle connection to the leader is closed (rafthttp, NewListener).
@@ -52,6 +54,24 @@ struct Lessors: Sendable {
   private var lessors: IndexedTable<MemberIndex, Lessor>
 
   init(memberCount: Int) { lessors = IndexedTable(repeating: Lessor(), count: memberCount) }
+
+  /// Records whether `member`, which has just taken a step, knows a leader.
+  mutating func recordKnownLeader(of member: MemberIndex, _ engine: inout Engine) {
+    let hasLeader = engine.members[member].knownLeader != .none
+    lessors[member].leaderlessSince =
+      hasLeader ? nil : lessors[member].leaderlessSince ?? engine.now
+  }
+
+  /// Returns whether `member` serves a keepalive stream, which requires a leader. Without one, it
+  /// refuses new streams, and ends the others at the third of the checks that it makes once per
+  /// election timeout (etcd v3rpc/interceptor.go, monitorLeader).
+  func servesStream(isNew: Bool, at member: MemberIndex, _ engine: inout Engine) -> Bool {
+    guard let since = lessors[member].leaderlessSince else { return true }
+    let period = engine.groups[engine.cluster(of: member)].plan.electionTimeout
+    let firstCheck = engine.runtimes[member].nextRound(
+      after: since, ofLoopWithPeriod: period.nanoseconds)
+    return !isNew && engine.now < firstCheck + period * 2
+  }
 
   mutating func beginRenewal(
     of lease: KeyLeaseID, for id: OperationID, at member: MemberIndex,
