@@ -3,7 +3,8 @@ public enum ObjectAction: String, CaseIterable, Sendable {
   case put, get, delete
 }
 
-/// What the stores held of one named object during a run, and what its steps' requests met.
+/// What the stores held of one named object during a run, and what its steps' requests met. The
+/// history of a service has the same form: its values are the clusters whose endpoints are listed.
 public struct ObjectHistory: Equatable, Sendable {
   /// The word that stands for the value of an object that does not exist.
   public static let absent: String = "absent"
@@ -21,10 +22,13 @@ public struct ObjectHistory: Equatable, Sendable {
     /// The federation does not copy the object to this cluster, or the hub has not placed it here.
     case notShared, notPlaced
     case noLeader, noQuorum, down
-    /// A partition separates the client from the place. Only requests have this condition.
+    /// A partition separates the client from the place. On the strip of a service, it separates
+    /// the place from listed endpoints.
     case unreachable
     /// The strip has changed too often, and is not recorded any further.
     case notRecorded
+    /// A listed cluster no longer has an endpoint of the service, or listed pods no longer answer.
+    case gone, podsGone
   }
 
   /// The time from one change of a place until the next.
@@ -34,6 +38,8 @@ public struct ObjectHistory: Equatable, Sendable {
     /// The value that the place holds; nil if the object is absent.
     public var value: String?
     public var condition: Condition
+    /// For a service, the listed clusters that are gone or unreachable; otherwise nil.
+    public var affected: String?
 
     public init(start: Int64, value: String?, condition: Condition) {
       (self.start, self.value, self.condition) = (start, value, condition)
@@ -42,6 +48,9 @@ public struct ObjectHistory: Equatable, Sendable {
 
   /// The history of a place, which is a cluster or the members that a cluster has in one region.
   public struct Strip: Equatable, Sendable {
+    /// The role of a cluster from which the service of the strip is called.
+    public static let callerRole: String = "caller"
+
     public var place: String
     /// Why the place is shown, such as "owner" or "typical"; empty if there is no special reason.
     public var role: String = ""
@@ -91,6 +100,18 @@ public struct ObjectHistory: Equatable, Sendable {
 }
 
 extension ObjectHistory.Strip {
+  /// Starts the period `next` if it differs from the current one. A strip that reaches `limit`
+  /// periods ends as `notRecorded`.
+  public mutating func record(_ next: ObjectHistory.Period, limit: Int) {
+    guard periods.last?.condition != .notRecorded else { return }
+    if periods.last?.start == next.start { periods.removeLast() }
+    var continued = periods.last
+    continued?.start = next.start
+    guard continued != next else { return }
+    let end = ObjectHistory.Period(start: next.start, value: nil, condition: .notRecorded)
+    periods.append(periods.count == limit - 1 ? end : next)
+  }
+
   /// Returns each period with the time at which it ends, in a run that ends at `end`.
   public func spans(until end: Int64) -> [(period: ObjectHistory.Period, end: Int64)] {
     Array(zip(periods, periods.dropFirst().map(\.start) + [end]))

@@ -39,6 +39,8 @@ public struct SeedResult: Sendable {
   public var cutShort: [MetricRecord] = []
   /// The objects that steps name, in the order of their first steps.
   public var objects: [ObjectHistory] = []
+  /// The endpoints that each cluster had discovered of the exported services.
+  public var services: [ObjectHistory] = []
 
   public init(
     seed: UInt64, digest: String, isComplete: Bool, events: UInt64, endTime: Int64,

@@ -45,6 +45,9 @@ public struct SystemRules: Equatable, Sendable {
   /// Whether a restarted cluster must list remote services again before it can resolve them (istiod
   /// has them in memory, KVStoreMesh in an etcd without a volume).
   public var forgetsServices = false
+  /// Whether a Kubernetes cluster exports the addresses of its pods, which other clusters then call
+  /// directly (Cilium: the Backends of a ClusterService).
+  public var exportsPods: Bool = false
   /// Whether the removal of a copy must complete before the object can be assigned to that cluster
   /// again (the finalizer of Karmada's Work).
   public var removesFirst = false

@@ -5,6 +5,9 @@ public struct ServiceBackend: Equatable, Sendable {
   public var cluster: ClusterID
   /// Ready endpoints there, as the asked cluster knows.
   public var readyEndpoints: Int
+  /// The revision of that cluster's store at which the listed pods were ready; nil if callers use a
+  /// gateway or another stable address.
+  public var podsAsOf: Revision?
 
   public init(cluster: ClusterID, readyEndpoints: Int) {
     self.cluster = cluster
@@ -74,6 +77,14 @@ extension ServiceDirectory {
     of service: ServiceID, in cluster: ClusterID, seenBy store: Store
   ) -> Int? {
     backing(of: service, in: cluster).flatMap { readyEndpoints($0, in: store) }
+  }
+
+  /// Returns the counter of the version that `store` has of the endpoints of `service` in
+  /// `cluster`; nil if it has none.
+  public func version(of service: ServiceID, in cluster: ClusterID, seenBy store: Store) -> UInt64?
+  {
+    endpoints(of: service, in: cluster).flatMap { store.record(of: $0) }?.value.objectVersion
+      .counter
   }
 
   private func readyEndpoints(_ backing: Backing, in store: Store) -> Int? {

@@ -2,7 +2,7 @@
 /// accepts.
 public enum ChartKind: String, CaseIterable, Sendable {
   case answer, table, summary, latency, percentiles, cdf, histogram, timeline, heatmap, leaders
-  case staleness, traffic, failover, objects, why, setup
+  case staleness, traffic, failover, objects, services, why, setup
 
   /// The description that `fedsim list charts` prints.
   public var meaning: String {
@@ -21,6 +21,7 @@ public enum ChartKind: String, CaseIterable, Sendable {
     case .traffic: "Cross-region traffic per day, by purpose."
     case .failover: "The time until each stage of a failover."
     case .objects: "What each cluster holds of the objects that steps name, and their requests."
+    case .services: "The endpoints that each cluster has discovered, and those that are gone."
     case .why: "The measured parts of each poor figure, and latency by component."
     case .setup: "What was simulated: seeds, digests, faults, steps, data sources and warnings."
     }

@@ -105,6 +105,9 @@ extension SeedResult: ResultFileObject {
       .described("The start and end of each period from a fault until recovery.")
     let objects = JSONCodec<[ObjectHistory]>.list(.savedObject)
       .described("What each place held of the objects that steps name, and those steps' requests.")
+    let services = JSONCodec<[ObjectHistory]>.list(.savedObject).described(
+      "What each cluster had discovered of the exported services. A value names the clusters "
+        + "whose endpoints a lookup returns, separated by \" + \".")
     return [
       .stored("seed", \.seed, .seed),
       .stored("digest", \.digest, .digest),
@@ -120,7 +123,13 @@ extension SeedResult: ResultFileObject {
           "The periods in which clients are down, or nothing can be deployed."),
         .optional),
       .omittedIfNil("objects", \.objectsIfAny, objects),
+      .omittedIfNil("services", \.servicesIfAny, services),
     ]
+  }
+
+  private var servicesIfAny: [ObjectHistory]? {
+    get { services.isEmpty ? nil : services }
+    set { services = newValue ?? [] }
   }
 
   private var objectsIfAny: [ObjectHistory]? {

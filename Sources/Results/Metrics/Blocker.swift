@@ -109,6 +109,18 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case pinnedRegion
   /// A Pending pod waits for a node, but the autoscaler has added as many as it may.
   case nodeLimit
+  /// The callers' cluster has the address of a pod that the exporting cluster no longer lists.
+  case stalePods
+
+  /// Whether the callers' cluster has an outdated view of the service's endpoints.
+  package var isStaleDiscovery: Bool {
+    switch self {
+    case .keptEndpoints, .watchTimeout, .peerProbes, .endpointSync, .frozenRoutes,
+      .withdrawnEndpoints, .stalePods:
+      true
+    default: false
+    }
+  }
 
   /// Whether one change ends this wait for all services that have it.
   package var isCommonToServices: Bool {

@@ -32,6 +32,7 @@ public struct Observers: Sendable {
   private var hubRollouts: (observer: RolloutObserver, recorder: KubernetesRecorder)?
   private var queues: QueueMonitor
   private var objects: NamedObjectObserver?
+  private var discovery: DiscoveryObserver?
   /// The index from which the loads are the clients of steps.
   private let firstClientOfSteps: Int
   /// The phase to which a stale read belongs now, kept here because reading it would copy the
@@ -62,6 +63,7 @@ public struct Observers: Sendable {
       )
     }
     objects = NamedObjectObserver(context.engine)
+    discovery = DiscoveryObserver(context)
     firstClientOfSteps = plan.loads.count { !$0.isClientOfSteps }
     queues = QueueMonitor(
       clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters),
@@ -227,13 +229,18 @@ public struct Observers: Sendable {
   /// causes of replication lag.
   mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
     hasStateChanged = false
-    guard context.engine.isMeasuring else { return }
+    if !context.engine.isMeasuring { return sampleDiscoveryIfDue(context) }
     clients.sampleDowntime(context, clusters)
     guard context.now >= nextSample else { return }
     nextSample = context.now + Self.sampleInterval
     queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance)
     federation.sampleLag(context)
+    sampleDiscoveryIfDue(context)
     if tracesSystem { trace(.sampled) }
+  }
+
+  private mutating func sampleDiscoveryIfDue(_ context: ClientContext) {
+    if let due = discovery?.nextSample, context.now >= due { discovery?.sample(context) }
   }
 
   /// Closes all measurements at `end`, and returns the result of the run.
@@ -275,6 +282,7 @@ public struct Observers: Sendable {
     result.downtimes = records.downtimes
     result.cutShort = records.cutShortMetrics()
     result.objects = objects?.histories(until: end, context) ?? []
+    result.services = discovery?.histories(plan) ?? []
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
     result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)

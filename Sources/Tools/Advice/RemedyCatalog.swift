@@ -154,6 +154,9 @@ package struct RemedyCatalog {
       return "ApplicationSet \(Upstream.syncStrategy): RollingSync, and "
         + "\(Upstream.progressiveSyncs) on its controller"
     }
+    if change == "federation.endpointChoice=ambassador" {
+      return "\(tuning.words); in Istio, \(Upstream.istioFailover)"
+    }
     let isKarmada = outcome.settings[.federationPreset]?.hasPrefix("karmada") == true
     if isKarmada,
       let delay = change.wholeMatch(of: /federation.evictAfter=(\d+)s/).flatMap({ Int($0.1) })

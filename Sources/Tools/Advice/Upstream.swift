@@ -37,6 +37,11 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case clusterTolerations = "spec.placement.clusterTolerations"
   case suspension = "spec.suspension.dispatchingOnClusters"
 
+  case ejectionLimit = "outlierDetection.maxEjectionPercent"
+  case connectTimeout
+  case localityFailover = "localityLbSetting.failover"
+  case attempts, retryOn, retryRemoteLocalities, perTryTimeout
+
   case requestInterval = "RequestInterval"
   case failureThreshold = "FailureThreshold"
 
@@ -66,8 +71,20 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
     case .taintConditions, .taintRemoval, .replicaScheduling, .schedulingType, .divisionPreference,
       .staticWeights, .clusterTolerations, .suspension:
       ("Karmada 1.18", "pkg/apis/policy/v1alpha1")
+    case .ejectionLimit, .connectTimeout, .localityFailover:
+      ("Istio 1.24", "istio/api networking/v1alpha3/destination_rule.proto")
+    case .attempts, .retryOn, .retryRemoteLocalities, .perTryTimeout:
+      ("Istio 1.24", "istio/api networking/v1alpha3/virtual_service.proto")
     case .requestInterval, .failureThreshold: ("Route 53 API 2013-04-01", "HealthCheckConfig")
     }
+  }
+
+  /// What Istio needs to behave as `endpointChoice: ambassador` does.
+  package static var istioFailover: String {
+    "a DestinationRule with \(ejectionLimit): 100, \(connectTimeout): 1s and "
+      + "\(localityFailover) to the nearest region, and a VirtualService whose retries have "
+      + "\(attempts): 2, \(perTryTimeout): 1s, \(retryRemoteLocalities): true and "
+      + "\(retryOn): connect-failure,reset,503"
   }
 
   /// What Karmada needs before it moves pods away from a cluster that is lost for `seconds`.

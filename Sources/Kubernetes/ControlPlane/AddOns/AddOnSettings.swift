@@ -34,8 +34,9 @@ public enum AddOnEvent: Sendable {
   case leading(machine: Int, Bool)
   /// A watch or a response has shown a new version of a Deployment.
   case observed(ApplierRole, ObjectID, APIObject.Deployment, Revision)
-  /// The local watch has shown that the EndpointSlice of a Deployment lists this many pods.
-  case listed(deployment: ObjectID, ready: Int)
+  /// The local watch has shown that the EndpointSlice of a Deployment lists this many pods, which
+  /// were ready at the revision `asOf`.
+  case listed(deployment: ObjectID, ready: Int, asOf: Revision)
   case applyEnded(ApplierRole, ObjectID, succeeded: Bool)
   /// The transaction with this key has ended. If it has failed, it may still take effect.
   case transactionEnded(key: Int, EtcdRequest.Outcome)

@@ -64,8 +64,8 @@ struct Applier: Sendable {
     switch change.version.object {
     case .deployment(let deployment):
       event = .observed(role, change.id, deployment, change.version.revision)
-    case .endpointSlice(let deployment, let ready, _) where role == .local:
-      event = .listed(deployment: deployment, ready: ready)
+    case .endpointSlice(let deployment, let ready, let asOf) where role == .local:
+      event = .listed(deployment: deployment, ready: ready, asOf: asOf)
     default: return
     }
     guard change.version.revision > revisions[change.id] ?? Revision(0) else { return }

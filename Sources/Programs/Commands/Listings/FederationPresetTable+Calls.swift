@@ -153,8 +153,8 @@ extension FederationPreset {
     case .lighthouse:
       "exports, which also spend the importer's limit; ServiceImport conflicts; Globalnet"
     case .clustermesh:
-      "pods and identities, which also spend the exporter's limit; the higher limit of the first "
-        + "sync; the hop to each node"
+      "the CiliumEndpoints and identities that also spend the exporter's limit; the higher limit "
+        + "of the first sync; the hop to each node; pod addresses in light clusters"
     case .linkerd:
       "the status of the Link, which has a limit of its own; repairs when the gateway's health "
         + "changes; flat networks; the gateway hop"

@@ -19,6 +19,7 @@ extension Blocker {
       wordsAboutLoss(of: outcome.clusters.count > 1 ? cluster : nil, for: amount, in: outcome)
       ?? words(place: place, service: service, in: outcome)
     var part = Breakdown.Part(title, RootCause(text, key, of: service), amount)
+    part.staleService = isStaleDiscovery ? service : nil
     // A wait for a new node that is shorter than its start has ended with the fault.
     part.outlastsTimers =
       strandsPods || self == .newNode && amount < outcome.duration(ofSetting: .nodeStart) ?? 0
@@ -121,6 +122,12 @@ extension Blocker {
       ("health probes", "stale endpoints, until the health probes of their cluster fail", nil)
     case .endpointSync:
       ("synchronization", "a change of endpoints that has not reached the callers' cluster", nil)
+    case .stalePods:
+      (
+        "stale pod addresses",
+        "stale endpoints of \(service), whose pods are gone but stay listed until the "
+          + "synchronization catches up", nil
+      )
     case .frozenRoutes:
       (
         "frozen routes", "routes that the callers' cluster cannot update without its control plane",

@@ -14,6 +14,8 @@ package struct Breakdown {
     var overlap: Int64 = 0
     /// Whether the wait lasts as long as the fault, however soon the waits before it end.
     var outlastsTimers: Bool = false
+    /// The service whose discovery was stale; nil if the part has another cause.
+    var staleService: String?
 
     var gain: Int64 { amount &- overlap }
 

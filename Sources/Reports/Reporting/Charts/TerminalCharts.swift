@@ -19,6 +19,7 @@ struct TerminalCharts {
       case .traffic: "nothing is sent between regions"
       case .heatmap: "the scenario has only one region"
       case .objects: "no step puts an object"
+      case .services: "the result records no endpoints that clusters synchronize"
       case .leaders: "the result records no election"
       default: "no request succeeded in the measured time"
       }
@@ -39,7 +40,7 @@ struct TerminalCharts {
     case .traffic: TrafficTable(outcomes: outcomes, frame: frame).lines()
     case .failover:
       FailoverTable(outcomes: outcomes, frame: frame).table?.lines(in: frame.width) ?? []
-    case .answer, .table, .summary, .latency, .objects, .why, .setup: []
+    case .answer, .table, .summary, .latency, .objects, .services, .why, .setup: []
     }
   }
 

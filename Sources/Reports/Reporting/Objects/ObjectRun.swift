@@ -1,7 +1,7 @@
 import FedsimResults
 import FedsimText
 
-/// The run of one scenario whose named objects a report shows.
+/// The run of one scenario whose named objects or services a report shows.
 struct ObjectRun {
   let outcome: Outcome
   let run: SeedResult
@@ -42,7 +42,8 @@ extension ObjectHistory.Condition {
   /// The words for the condition in a strip or a table.
   var text: String {
     switch self {
-    case .current, .stale, .behind, .down, .unreachable: rawValue
+    case .current, .stale, .behind, .down, .unreachable, .gone: rawValue
+    case .podsGone: "pods gone"
     case .notShared: "not shared"
     case .notPlaced: "not placed"
     case .noLeader: "no leader"
@@ -53,6 +54,14 @@ extension ObjectHistory.Condition {
 
   /// Whether the place is not meant to have the object.
   var isExcluded: Bool { self == .notShared || self == .notPlaced }
+}
+
+extension ObjectHistory.Period {
+  /// The words for the condition, with the clusters that it concerns.
+  var conditionText: String {
+    guard let affected else { return condition.text }
+    return condition == .podsGone ? "pods in \(affected) gone" : "\(affected) \(condition.text)"
+  }
 }
 
 extension Int64 {

@@ -1,57 +1,41 @@
 import FedsimResults
 import FedsimText
 
-/// Shows what each place holds of the named objects over time, with a strip for each place.
+/// Draws panels of strips on one time axis.
 struct StripChart {
-  /// The strips of one object in one scenario.
-  private struct Panel {
-    let title: String
+  enum Subject { case objects, services }
+
+  /// The strips of one object or service in one scenario.
+  struct Panel {
+    /// The heading; empty if the strips continue the previous panel.
+    var title: String
     let source: ObjectRun
-    let strips: [ObjectHistory.Strip]
+    var strips: [ObjectHistory.Strip]
+
+    init(_ strips: [ObjectHistory.Strip], of history: ObjectHistory, in source: ObjectRun) {
+      (self.strips, self.source) = (strips, source)
+      title = history.name + (source.name.isEmpty ? "" : " in \(source.name)")
+      if strips.count < history.placeCount {
+        title += ", \(strips.count) of \(history.placeCount.grouped) clusters"
+      }
+      if source.outcome.runs.count > 1 { title += ", seed \(source.run.seed)" }
+    }
   }
 
-  /// The most strips of a panel in a chart that is not complete.
-  private static let maxStrips: Int = 8
-
-  private let runs: [ObjectRun]
-  private let frame: ReportFrame
-  /// The names of the objects, in the order of their first steps.
-  let objects: [String]
-
-  init(_ runs: [ObjectRun], _ frame: ReportFrame) {
-    (self.runs, self.frame) = (runs, frame)
-    objects = runs.flatMap { $0.run.objects.map(\.name) }.distinct
-  }
+  let subject: Subject
+  let runs: [ObjectRun]
+  let frame: ReportFrame
 
   private var duration: Int64 { max(1, runs.map(\.outcome.duration).max() ?? 0) }
 
-  /// Returns the chart of the first `count` objects, or the complete chart. It is a table in
-  /// Markdown, and on a terminal that draws no charts.
-  func blocks(ofFirst count: Int? = nil) -> [ReportBlock] {
-    let shown = objects.prefix(count ?? .max)
-    let panels: [Panel] = shown.flatMap { self.panels(of: $0, isComplete: count == nil) }
+  /// Returns the chart. It is a table in Markdown, and on a terminal that draws no charts.
+  func blocks(of panels: [Panel]) -> [ReportBlock] {
     guard !panels.isEmpty else { return [] }
     if frame.format == .html { return panels.map { .lanes(lanes(of: $0)) } }
     guard frame.format == .terminal, frame.draws else {
       return panels.map { .table(table(of: $0)) }
     }
     return [.lines(lines(of: panels))]
-  }
-
-  private func panels(of object: String, isComplete: Bool) -> [Panel] {
-    runs.compactMap { source in
-      guard let history = source.run.objects.first(where: { $0.name == object }) else { return nil }
-      var strips = history.strips
-      while !isComplete, strips.count > Self.maxStrips,
-        let extra = strips.lastIndex(where: \.role.isEmpty)
-      { strips.remove(at: extra) }
-      var title = object + (source.name.isEmpty ? "" : " in \(source.name)")
-      if strips.count < history.placeCount {
-        title += ", \(strips.count) of \(history.placeCount.grouped) clusters"
-      }
-      if source.outcome.runs.count > 1 { title += ", seed \(source.run.seed)" }
-      return Panel(title: title, source: source, strips: strips)
-    }
   }
 
   // MARK: Terminal
@@ -62,9 +46,10 @@ struct StripChart {
     let axis = TimeAxis(duration: duration, columns: plot.columns)
     var lines: [Line] = []
     for panel in panels {
-      lines += frame.wrapped(panel.title, .title)
+      if !panel.title.isEmpty { lines += frame.wrapped(panel.title, .title) }
       for strip in panel.strips {
-        let drawing = TerminalStrip(strip, until: panel.source.run.endTime, axis, frame.charset)
+        let drawing = TerminalStrip(
+          strip, of: subject, until: panel.source.run.endTime, axis, frame.charset)
         lines.append(
           plot.labeledRow(panel.source.shortName(strip.place), drawing.spans, strip.role))
       }
@@ -89,28 +74,31 @@ struct StripChart {
         let kind: ReplayView.Interval.Kind =
           switch period.condition {
           case .current: .value
-          case .stale: .stale
+          case .stale, .gone, .podsGone: .stale
           default: .unavailable
           }
         return ReplayView.Interval(
           from: Double(period.start) / length, to: Double(end) / length,
-          label: Self.text(of: period), kind: kind)
+          label: text(of: period), kind: kind)
       }
       return ReplayView.Lane(title: title(of: strip, in: panel), intervals: intervals)
     }
+    let question = subject == .objects ? "each place holds" : "each cluster has discovered"
     return LaneChart(
-      title: "What each place holds of \(panel.title)",
+      title: "What \(question) of \(panel.title)",
       lanes: lanes + ReplayView.Lane.packing(run.disruptionIntervals(of: length), title: "Faults"),
       ticks: TimeAxis(duration: duration, columns: 40).ticks)
   }
 
   private func table(of panel: Panel) -> ReportTable {
     var table = ReportTable(panel.title)
-    table.columns += [.number("from", gap: 2), .text("holds", gap: 2)]
+    table.columns += [
+      .number("from", gap: 2), .text(subject == .objects ? "holds" : "lists", gap: 2),
+    ]
     for strip in panel.strips {
       for (index, period) in strip.periods.enumerated() {
         let name = index == 0 ? title(of: strip, in: panel) : ""
-        table.addRow([name, period.start.instantText, Self.text(of: period)])
+        table.addRow([name, period.start.instantText, text(of: period)])
       }
     }
     return table
@@ -120,12 +108,14 @@ struct StripChart {
     panel.source.shortName(strip.place) + (strip.role.isEmpty ? "" : " (\(strip.role))")
   }
 
-  private static func text(of period: ObjectHistory.Period) -> String {
-    let value = period.value ?? ObjectHistory.absent
+  private func text(of period: ObjectHistory.Period) -> String {
+    let value = period.value ?? (subject == .objects ? ObjectHistory.absent : "no endpoints")
     return switch period.condition {
     case .current: value
     case .notRecorded, .notShared, .notPlaced: period.condition.text
-    default: "\(value), \(period.condition.text)"
+    case .down where subject == .services: period.condition.text
+    case _ where period.affected == value: period.conditionText
+    default: "\(value), \(period.conditionText)"
     }
   }
 }

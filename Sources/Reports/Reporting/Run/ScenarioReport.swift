@@ -76,7 +76,9 @@ package struct ScenarioReport: Exportable {
       ReportSection(in: [.html], page.violations),
       ReportSection("Scorecard", in: [.markdown, .html], summary.table.blocks(in: frame) + notes),
     ]
-    sections += page.story + [advice] + page.chartSections
+    let discovery = ReportSection(
+      "Service discovery", in: [.html], ServiceChart(summary, frame).pageBlocks)
+    sections += page.story + [advice, discovery] + page.chartSections
     sections += [
       ReportSection(in: [.markdown], markdownSetup + metricTables(frame)),
       ReportSection(
@@ -127,7 +129,8 @@ package struct ScenarioReport: Exportable {
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
     case .objects where !summary.objects.isEmpty:
-      StripChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
+      ObjectChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
+    case .services where ServiceChart.hasData(summary): ServiceChart(summary, frame).blocks
     case .why: [.lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())]
     default: [.lines(charts.lines(kind))]
     }

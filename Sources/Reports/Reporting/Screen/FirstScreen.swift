@@ -22,7 +22,9 @@ package struct FirstScreen {
   private let table: ScreenTable
   private let checks: ExpectationTable
   let story: StoryChart?
-  private let objects: StripChart
+  private let objects: ObjectChart
+  /// The strips of the discovered endpoints; empty unless they explain the worst harm.
+  private let discovery: [ReportBlock]
   private let requests: RequestTable
 
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
@@ -30,7 +32,8 @@ package struct FirstScreen {
     verdict = summary.verdict(isBrief: true)
     table = ScreenTable(summary, findings: verdict.findings)
     checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
-    (objects, requests) = (StripChart(summary.objects, frame), RequestTable(summary.objects))
+    (objects, requests) = (ObjectChart(summary.objects, frame), RequestTable(summary.objects))
+    discovery = ServiceChart(summary, frame).excerpt
     // The strips of named objects already show how long replication takes.
     let chart = StoryChart(report.shown, summary.causes)
     story = chart?.topic == .delay(.syncLag) && !summary.objects.isEmpty ? nil : chart
@@ -44,8 +47,8 @@ package struct FirstScreen {
     checks.rows(namedAsIn: summary.table.cards[0])
   }
 
-  /// The strips and requests of named objects for a web page or Markdown.
-  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() }
+  /// The strips and requests of named objects, and stale discovery, for a web page or Markdown.
+  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() + discovery }
 
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
@@ -76,6 +79,7 @@ package struct FirstScreen {
       // The lane of a slow fault is often too short to say how slow it is.
       let drawsFaults =
         !chart.isEmpty && story?.topic.isOutage == true || !summary.objects.isEmpty && frame.draws
+        || !discovery.isEmpty
       let events = (!drawsFaults ? faults : []) + (count(.stages) > 0 ? [stages] : [])
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(essential + count(.note))))
       var all: [ReportBlock] = [
@@ -86,7 +90,9 @@ package struct FirstScreen {
         .group([.lines(hasStrips ? strips : []), .paragraph(call)]),
         .group(count(.write) > 0 ? write : []),
       ]
-      let harm: [ReportBlock] = [.group([.lines(chart)] + ReportBlock.paragraphs(events))]
+      let harm: [ReportBlock] = [
+        .group([.lines(chart)] + ReportBlock.paragraphs(events)), .group(discovery),
+      ]
       all += story?.topic.isOutage == false ? harm + usual : usual + harm
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]
       var verdict = verdict

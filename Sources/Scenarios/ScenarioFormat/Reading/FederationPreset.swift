@@ -168,6 +168,7 @@ package enum FederationPreset: String, CaseIterable {
     case .clustermesh:
       plan.watches.actAsClusterMesh()
       plan.watches.pageSize = 256
+      plan.system.exportsPods = true
       // The chart's etcd.qps for clustermesh-apiserver.
       plan.controllers.exports = RateLimit(perSecond: 20, burst: 20)
       // The etcd client's keepalive is 15 s, with a timeout of 25 s (pkg/kvstore/etcd.go).

@@ -1,5 +1,6 @@
 import FedsimControlPlane
 import FedsimFederation
+import FedsimKeyValue
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -11,6 +12,33 @@ extension EndpointTable {
   public func runningCount(of service: Int, in cluster: Int) -> Int? {
     guard service < podsByService.count else { return nil }
     return podsByService[service].count { self.cluster(ofPod: $0) == cluster && isRunning($0) }
+  }
+
+  /// Returns whether `service` has a pod in the cluster `group` that `isWanted`.
+  public func hasPod(of service: Int, in group: ClusterID, where isWanted: (PodIndex) -> Bool)
+    -> Bool
+  {
+    podsByService[service].reversed().contains {
+      groups[cluster(ofPod: $0)] == group && isWanted($0)
+    }
+  }
+
+  /// Returns the pods in an export of the Kubernetes cluster `group`, which were ready at `asOf`.
+  public func exportedPods(of service: Int, in group: ClusterID, asOf: Revision) -> [PodIndex] {
+    guard let cluster = groups.firstIndex(of: group) else { return [] }
+    let revision = max(asOf, initialRevisions[cluster])
+    return podsByService[service].filter {
+      self.cluster(ofPod: $0) == cluster && isListed($0, asOf: revision)
+    }
+  }
+
+  /// Returns the pods whose addresses a caller has at `site`, given the `known` endpoints of
+  /// `service`; nil if it has a stable address instead.
+  public func addressedPods(of service: Int, at site: Int, among known: [SiteEndpoints])
+    -> [PodIndex]?
+  {
+    guard let asOf = known.first(where: { $0.site == site })?.podsAsOf else { return nil }
+    return exportedPods(of: service, in: ClusterID(site), asOf: asOf)
   }
 
   /// Returns the pods that `service` has ever had in `cluster`, and whether each is running.

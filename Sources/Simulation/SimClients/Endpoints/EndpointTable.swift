@@ -118,6 +118,8 @@ public struct EndpointTable: Sendable {
 
   private let routing: [ServicePlan.Routing]
   private var layouts: [KubernetesLayout] = []
+  /// For each cluster, the revision of the objects with which it began.
+  private(set) var initialRevisions: [Revision] = []
   /// For each cluster, what has to be added to the number of a node in its layout.
   private(set) var nodeOffsets: [Int] = []
   /// For each cluster, the number of each of its pod objects. Never iterated.
@@ -154,6 +156,7 @@ public struct EndpointTable: Sendable {
     guard !routing.isEmpty else { return }
     let (cluster, firstPlace) = (layouts.count, places.count)
     layouts.append(layout)
+    initialRevisions.append(objects.revision)
     groups.append(group)
     states.append(ControlPlaneState())
     nodeOffsets.append(nodes.count - layout.podNodes.lowerBound)
@@ -319,7 +322,7 @@ public struct EndpointTable: Sendable {
 
   // MARK: What kube-proxy believes
 
-  private func isListed(_ pod: PodIndex, asOf: Revision) -> Bool {
+  func isListed(_ pod: PodIndex, asOf: Revision) -> Bool {
     readinessChanges[pod].count { $0 <= asOf } % 2 == 1
   }
 

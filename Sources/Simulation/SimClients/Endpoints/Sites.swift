@@ -79,7 +79,7 @@ extension ClientContext {
     }
     let answer = federation?.endpoints(of: service, at: member, in: cluster, engine)
     return (answer?.backends ?? []).map {
-      SiteEndpoints(site: $0.cluster.number, count: $0.readyEndpoints)
+      SiteEndpoints(site: $0.cluster.number, count: $0.readyEndpoints, podsAsOf: $0.podsAsOf)
     }
   }
 }

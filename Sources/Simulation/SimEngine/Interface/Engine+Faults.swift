@@ -185,6 +185,15 @@ extension Engine {
   /// The indexes in the plan of the faults that now change the delay or loss of links.
   public var activeLinkFaults: [Int] { networkFaults.linkChanges }
 
+  /// Returns whether a partition now cuts either direction between two regions.
+  public func isPartitioned(_ region: Int, from other: Int) -> Bool {
+    networkFaults.partitions.contains { index in
+      guard case .partition(let from, let to, _) = plan.faults[index].kind else { return false }
+      return from.contains(.region(region)) && to.contains(.region(other))
+        || from.contains(.region(other)) && to.contains(.region(region))
+    }
+  }
+
   /// Returns whether a partition with `isolate` now cuts `region` off.
   public func isIsolated(_ region: Int) -> Bool {
     networkFaults.partitions.contains { index in

@@ -32,6 +32,8 @@ public enum SystemEvent: Sendable {
   /// A caller has got the endpoints of a service from a cluster, or from its own cache. The load is
   /// nil for a pod or an ingress.
   case lookedUp(service: Int, [SiteEndpoints], in: ClusterID, load: Int?, ignoresTTL: Bool)
+  /// A caller has sent a call to a site that it has discovered through a cluster.
+  case siteCalled(Int, service: Int, from: ClusterID)
   /// A call has failed some time ago. `cause` is the name of a `Blocker` or a `CallFailure`.
   case callFailed(load: Int, began: SimTime, cause: String, service: Int)
   /// A global balancer has changed its verdict on a site in `region`, and now sends the users of

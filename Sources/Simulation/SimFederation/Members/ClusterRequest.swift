@@ -27,7 +27,8 @@ public enum ClusterNotice: Sendable {
   case deployment(ServiceID, APIObject.Deployment, Revision)
   /// Somebody other than the agent has changed that Deployment's spec.
   case edited(ServiceID)
-  /// The number of pods that the service's EndpointSlice lists, and the number that really run.
-  case listed(ServiceID, Int)
+  /// The number of pods that the service's EndpointSlice lists, which were ready at `asOf`.
+  case listed(ServiceID, Int, asOf: Revision)
+  /// The number of pods that really run.
   case running(ServiceID, Int)
 }

@@ -36,7 +36,8 @@ extension FederationState {
     case .edited(let service):
       pods.members[service][cluster].hasUnrecordedEdit = true
       recordEditOfCopy(of: service, in: cluster, &engine)
-    case .listed(let service, let count):
+    case .listed(let service, let count, let asOf):
+      discovery.recordListedPods(of: service, in: cluster, asOf: asOf)
       pods.members[service][cluster].listed = count
       publishListedEndpoints(of: service, in: cluster, &engine)
     case .running(let service, let count):
@@ -70,6 +71,8 @@ extension FederationState {
       let published = directory.readyEndpoints(
         of: service, in: cluster, seenBy: transport.store(of: cluster, engine)),
       published != listed
+        || discovery.hasUnpublishedPods(
+          of: service, in: cluster, transport.store(of: cluster, engine))
     else { return }
     let mutations = discovery.publish(service, from: cluster, ready: listed)
     transport.proposeUntracked(mutations, in: cluster, &engine)

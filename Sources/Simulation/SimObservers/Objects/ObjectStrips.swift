@@ -42,10 +42,6 @@ struct ObjectStrips: Sendable {
     newest[isFederated ? ClusterID(0) : cluster]
   }
 
-  func condition(at place: Int) -> ObjectHistory.Condition {
-    strips[place].periods.last?.condition ?? .current
-  }
-
   /// Returns the value that a read at `member` gets now.
   func value(at member: MemberIndex, _ context: ClientContext) -> String? {
     Self.value(of: visibleVersions(at: member, context), context.engine.plan)
@@ -117,16 +113,9 @@ struct ObjectStrips: Sendable {
       let exclusion = values[place] == nil ? exclusion(of: cluster, context) : nil
       condition = exclusion ?? (isFederated ? .stale : .behind)
     }
-    var next = ObjectHistory.Period(
+    let next = ObjectHistory.Period(
       start: context.now.nanoseconds, value: values[place], condition: condition)
-    guard self.condition(at: place) != .notRecorded else { return }
-    if strips[place].periods.last?.start == next.start { strips[place].periods.removeLast() }
-    let last = strips[place].periods.last
-    guard last?.value != next.value || last?.condition != condition else { return }
-    if strips[place].periods.count == Self.maxPeriods - 1 {
-      (next.value, next.condition) = (nil, .notRecorded)
-    }
-    strips[place].periods.append(next)
+    strips[place].record(next, limit: Self.maxPeriods)
   }
 
   /// Returns all strips if they are few. Of many, it returns those of the owner, of the places that

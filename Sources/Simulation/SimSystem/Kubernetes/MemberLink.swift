@@ -74,9 +74,9 @@ struct MemberLink: Sendable {
       context.tell(.deployment(service, deployment, revision), from: cluster.group)
       if isEdit { context.tell(.edited(service), from: cluster.group) }
       apply(service, &cluster, at: context.now)
-    case .listed(let id, let count):
+    case .listed(let id, let count, let asOf):
       guard let service = service(of: id) else { return }
-      context.tell(.listed(service, count), from: cluster.group)
+      context.tell(.listed(service, count, asOf: asOf), from: cluster.group)
     case .applyEnded(.local, let id, let succeeded):
       guard let service = service(of: id), workloads[service].isApplying else { return }
       workloads[service].isApplying = false

@@ -31,7 +31,8 @@ extension ServiceClients {
     if let hop, hop.service == service, call.failure?.cause == cause,
       [.deadPod, .unreachable, .noEndpoint].contains(cause), !isWithinCluster(hop, context)
     {
-      found = blocker(of: hop, inCluster: found, context)
+      let deadPod = cause == .deadPod ? call.server.pod : nil
+      found = blocker(of: hop, deadPod: deadPod, inCluster: found, context)
     }
     if call.failure?.cause == .staleDNS, call.client.ignoresTimeToLive { found = .ignoredTTL }
     call.failure?.blocker = found

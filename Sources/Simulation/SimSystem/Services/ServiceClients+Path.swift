@@ -309,7 +309,7 @@ extension ClientContext {
 
 extension Draws {
   /// Returns a random one of `elements`; nil if there is none.
-  fileprivate mutating func element<Element>(of elements: [Element]) -> Element? {
+  mutating func element<Element>(of elements: [Element]) -> Element? {
     elements.isEmpty ? nil : elements[Int(below(UInt64(elements.count)))]
   }
 }

@@ -118,7 +118,7 @@ struct PodFlows {
       for shares in mesh.shares(of: service, from: .node(node), among: known, context) {
         tries.append(
           shares.flatMap {
-            targets(in: ClusterID($0), of: service, from: node, share: $1, &context)
+            targets(in: ClusterID($0), among: known, of: service, from: node, share: $1, &context)
           })
       }
     } else {
@@ -131,9 +131,13 @@ struct PodFlows {
 
   /// Divides `share` among the pods in `cluster` that a call from `node` can be routed to.
   private mutating func targets(
-    in cluster: ClusterID, of service: Int, from node: NodeIndex, share: Double,
+    in cluster: ClusterID, among known: [SiteEndpoints], of service: Int, from node: NodeIndex,
+    share: Double,
     _ context: inout ClientContext
   ) -> [CallFlows.Target] {
+    if let pods = context.endpoints.addressedPods(of: service, at: cluster.number, among: known) {
+      return targets(among: pods, of: service, from: node, share: share, &context)
+    }
     let gateway = context.endpoints.gateway(of: cluster)
     let chooser =
       cluster == context.endpoints.group(of: node)

@@ -66,6 +66,8 @@ extension ServiceClients {
       hop.service, for: hop.caller, among: hop.endpoints, tried: hop.tried,
       affinity: services[hop.service].affinity, at: context.now)
     hops[Int(slot)][index].tried.append(site)
+    context.engine.trace(
+      .siteCalled(site, service: hop.service, from: context.engine.cluster(of: hop.member)))
     if let id = call.operation { recordCall(id, of: hop, at: site, &context) }
     var server = CallAttempt.Server(service: hop.service, place: site)
     let (path, origin): (PathID, Station)
@@ -77,7 +79,7 @@ extension ServiceClients {
       (path, origin) = (network.path(from: from, to: site), network.places[from])
     case .node(let node):
       let from = context.endpoints.nodes[node].place
-      guard let pod = choosePod(of: hop.service, in: ClusterID(site), from: node, &context) else {
+      guard let pod = choosePod(on: hop, in: ClusterID(site), from: node, &context) else {
         call.server = .init(service: hop.service, place: from)
         fail(&call, slot, .noEndpoint, &context)
         return respond(&call, slot, after: delay, &context)
@@ -96,12 +98,16 @@ extension ServiceClients {
     forward(&call, slot, to: server, on: path, after: delay, &context)
   }
 
-  /// Returns the pod in `cluster` that a call from `node` reaches. It enters another cluster as
-  /// through a gateway, whose node chooses the pod. If that lists none, the caller's stale address
-  /// leads to a pod that has been removed. Returns nil if the cluster never had a pod.
+  /// Returns the pod in `cluster` that a call from `node` reaches. Unless the caller has pod
+  /// addresses, it enters another cluster as through a gateway, whose node chooses the pod. If that
+  /// lists none, the call goes to a pod that has been removed. Returns nil if there never was one.
   private mutating func choosePod(
-    of service: Int, in cluster: ClusterID, from node: NodeIndex, _ context: inout ClientContext
+    on hop: MeshHop, in cluster: ClusterID, from node: NodeIndex, _ context: inout ClientContext
   ) -> PodIndex? {
+    let service = hop.service
+    let pods = context.endpoints.addressedPods(
+      of: service, at: cluster.number, among: hop.endpoints)
+    if let pods { return draws.element(of: pods) }
     var chooser = node
     if cluster != context.endpoints.group(of: node) {
       guard let site = context.endpoints.gateway(of: cluster) else { return nil }

@@ -11,9 +11,14 @@ import FedsimSimKernel
 extension ServiceClients {
   /// Returns why `hop` has not led to an endpoint that works. `inCluster` is what Kubernetes itself
   /// is waiting for, which counts only in a cluster that the caller can reach.
-  func blocker(of hop: MeshHop, inCluster: Blocker?, _ context: ClientContext) -> Blocker? {
+  func blocker(
+    of hop: MeshHop, deadPod: PodIndex? = nil, inCluster: Blocker?, _ context: ClientContext
+  ) -> Blocker? {
     let site = hop.tried.last
     let isLost = site.map { self.isLost($0, for: hop.source, context) } ?? false
+    if let deadPod, !isLost, isStaleAddress(deadPod, on: hop, context) {
+      return context.engine.members[hop.member].isUp ? .stalePods : .frozenRoutes
+    }
     if let inCluster, !isLost { return inCluster }
     let places = servingPlaces(of: hop.service, context)
     guard !places.isEmpty else { return waitsForHub(hop, context) ? .hubFailover : .noPods }
@@ -40,6 +45,16 @@ extension ServiceClients {
       return site == nil && hasWithdrawnPods(hop, context) ? .withdrawnEndpoints : .endpointSync
     }
     return federation.peerHealth == nil ? .watchTimeout : .peerProbes
+  }
+
+  /// Returns whether `hop` has used the address of a `pod` that its own cluster no longer lists,
+  /// although the service has other pods that the call could have reached.
+  private func isStaleAddress(_ pod: PodIndex, on hop: MeshHop, _ context: ClientContext) -> Bool {
+    let hasAddress = hop.endpoints.contains { $0.site == hop.tried.last && $0.podsAsOf != nil }
+    guard hasAddress, !context.endpoints.pods[pod].isReady else { return false }
+    return servingPlaces(of: hop.service, context).contains {
+      reaches($0, from: hop.source, context)
+    }
   }
 
   private func reaches(_ place: Int, from source: MeshHop.Source, _ context: ClientContext) -> Bool

@@ -1,0 +1,133 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+/// Shows whose endpoints each cluster has discovered over time, and for how long it keeps those
+/// that are gone.
+struct ServiceChart {
+  /// The most strips of one scenario on the first screen, and the most services on a page.
+  private static let excerptSize: Int = 4
+  /// The shortest stale time that gets a label, in nanoseconds. Sampling blurs shorter ones.
+  private static let leastStaleTime: Int64 = 1_000_000_000
+
+  /// For each scenario that records services, the run with the longest downtime of calls.
+  private let runs: [ObjectRun]
+  private let frame: ReportFrame
+  /// The service whose stale discovery causes the worst harm of a scenario; nil if there is none.
+  private let blamed: String?
+
+  init(_ summary: ReportSummary, _ frame: ReportFrame) {
+    let outcomes = summary.outcomes
+    self.frame = frame
+    runs = outcomes.indices.compactMap { index in
+      let worst = summary.table.cards[index][.callDowntime]?.worstRun ?? 0
+      guard let run = outcomes[index].runs.dropFirst(worst).first, !run.services.isEmpty else {
+        return nil
+      }
+      let name = outcomes.count > 1 ? outcomes.shortNames[index] : ""
+      return ObjectRun(outcome: outcomes[index], run: run, name: name, expectations: [])
+    }
+    let worstHarms = summary.causes.compactMap(\.allBreakdowns.first)
+    blamed = worstHarms.compactMap { $0.parts[$0.main].staleService }.first
+  }
+
+  static func hasData(_ summary: ReportSummary) -> Bool {
+    summary.outcomes.contains { $0.runs.first?.services.isEmpty == false }
+  }
+
+  /// The complete chart for a terminal.
+  var blocks: [ReportBlock] {
+    let title = frame.wrapped("Endpoints that each cluster has discovered", .title)
+    let panels = services.flatMap { self.panels(of: $0) }
+    let hasLabels = panels.flatMap(\.strips).contains { !$0.role.isEmpty }
+    let legend =
+      "Stale is the time for which a cluster lists endpoints that are gone or unreachable."
+    return [
+      .group([.lines(title)] + chart.blocks(of: panels) + [.paragraph(hasLabels ? legend : "")])
+    ]
+  }
+
+  /// The chart of a few services for a web page, besides that of the `excerpt`.
+  var pageBlocks: [ReportBlock] {
+    let shown = services.filter { $0 != blamed }.prefix(Self.excerptSize)
+    return chart.blocks(of: shown.flatMap { panels(of: $0) })
+  }
+
+  /// The strips that explain the worst harm; empty unless stale discovery causes it. A comparison
+  /// on a terminal has one strip for each scenario.
+  var excerpt: [ReportBlock] {
+    guard let blamed, frame.format != .terminal || frame.draws else { return [] }
+    guard frame.format == .terminal else { return chart.blocks(of: panels(of: blamed)) }
+    let isComparison = runs.contains { !$0.name.isEmpty }
+    var panels = panels(of: blamed, callerLimit: isComparison ? 1 : Self.excerptSize)
+    let title = "Endpoints of \(blamed) that its callers have discovered"
+    for (index, panel) in panels.enumerated() {
+      panels[index].title = index == 0 ? title : ""
+      for row in panel.strips.indices {
+        // Without labels on the right, the time axis is as wide as that of the calls above.
+        panels[index].strips[row].role = ""
+        if !panel.source.name.isEmpty { panels[index].strips[row].place = panel.source.name }
+      }
+    }
+    return chart.blocks(of: panels)
+  }
+
+  private var chart: StripChart { StripChart(subject: .services, runs: runs, frame: frame) }
+
+  /// The names of the services. Those that are stale somewhere come first.
+  private var services: [String] {
+    let stale = runs.flatMap { source in
+      source.run.services.filter { history in
+        history.strips.contains { source.staleTime(of: $0) >= Self.leastStaleTime }
+      }
+    }
+    return (stale + runs.flatMap(\.run.services)).map(\.name).distinct
+  }
+
+  /// Returns a panel of `service` for each scenario. With `callerLimit`, it has only that many of
+  /// the clusters that call the service, the stalest first.
+  private func panels(of service: String, callerLimit: Int? = nil) -> [StripChart.Panel] {
+    runs.compactMap { source in
+      guard let history = source.run.services.first(where: { $0.name == service }) else {
+        return nil
+      }
+      var strips = history.strips
+      if let callerLimit {
+        strips.removeAll { $0.role != ObjectHistory.Strip.callerRole }
+        strips.sort { source.staleTime(of: $0) > source.staleTime(of: $1) }
+        strips = Array(strips.prefix(callerLimit))
+      }
+      guard !strips.isEmpty else { return nil }
+      var panel = StripChart.Panel(strips.map { labeled($0, in: source) }, of: history, in: source)
+      let values = panel.strips.flatMap(\.periods).compactMap(\.value).distinct
+      let exporters = values.flatMap { $0.split(separator: ObjectHistory.siblingSeparator) }
+      // A narrow period has room only for the number of its clusters.
+      if exporters.count > values.count {
+        panel.title += ", exported by \(exporters.map(String.init).distinct.listed)"
+      }
+      return panel
+    }
+  }
+
+  /// Returns `strip` with short names of clusters, and with its stale time in place of its role.
+  private func labeled(_ strip: ObjectHistory.Strip, in source: ObjectRun) -> ObjectHistory.Strip {
+    var result = strip
+    for (index, period) in strip.periods.enumerated() {
+      result.periods[index].value = period.value.map(source.shortName)
+      result.periods[index].affected = period.affected.map(source.shortName)
+    }
+    let (time, last) = (source.staleTime(of: strip), strip.periods.last)
+    let isOpen = last?.affected != nil || last?.condition == .notRecorded
+    let label = "stale \(isOpen ? ">" : "")\(Quantity.duration.plainText(time))"
+    result.role = time >= Self.leastStaleTime ? label : ""
+    return result
+  }
+}
+
+extension ObjectRun {
+  /// Returns the nanoseconds for which `strip` lists endpoints that are gone or unreachable.
+  fileprivate func staleTime(of strip: ObjectHistory.Strip) -> Int64 {
+    let spans = strip.spans(until: run.endTime).filter { $0.period.affected != nil }
+    return spans.reduce(0) { $0 + max(0, $1.end - $1.period.start) }
+  }
+}

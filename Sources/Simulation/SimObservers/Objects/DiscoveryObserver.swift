@@ -1,0 +1,173 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimFederation
+import FedsimSimKernel
+
+/// Samples which endpoints of each exported service the lookups of each cluster return, and whether
+/// those endpoints still exist. Its memory is at most `maxStrips` times `maxPeriods`.
+struct DiscoveryObserver: Sendable {
+  /// What one cluster knows of one service at one time.
+  private struct View: Equatable, Sendable {
+    var listed: [ServiceBackend] = []
+    var condition: ObjectHistory.Condition = .current
+    var affected: [ClusterID] = []
+  }
+
+  private struct Track: Sendable {
+    let service: ServiceID
+    let cluster: ClusterID
+    var strip: ObjectHistory.Strip
+    /// The latest sample; nil before the first.
+    var view: View?
+  }
+
+  private static let maxClusters: Int = 8
+  private static let maxStrips: Int = 120
+  private static let maxPeriods: Int = 500
+  /// The number of exports that are read for each 100 ms of simulated time, which bounds the cost.
+  private static let exportsPerSample: Int = 40
+
+  private var tracks: [Track] = []
+  private let services: [Int]
+  /// The number of clusters that could have a strip.
+  private let importerCount: Int
+  private let names: IndexedTable<ClusterID, String>
+  private let regions: IndexedTable<ClusterID, [Int]>
+  private let interval: SimDuration
+  private(set) var nextSample: SimTime = .zero
+
+  /// Returns nil if no cluster synchronizes the endpoints of a service.
+  init?(_ context: ClientContext) {
+    let plan = context.engine.plan
+    guard let federation = plan.federation, federation.exportsServices,
+      !federation.system.forwardsLookups, let directory = context.federation?.directory
+    else { return nil }
+    names = IndexedTable(plan.groups.map(\.name))
+    regions = IndexedTable(plan.groups.map { Set($0.members.map(\.region)).ordered() })
+    let callers = ServiceCallers(context, directory)
+    let importers = names.indices.filter { $0 != federation.authority || callers.all.contains($0) }
+    let clusters = importers.first(Self.maxClusters, preferring: callers.all.contains)
+    // Calls to a database go to its primary, whatever has been discovered.
+    let exported = plan.services.indices.filter {
+      !directory.clusters(of: ServiceID($0)).isEmpty && plan.services[$0].replication == nil
+    }
+    importerCount = importers.count
+    services = exported.first(Self.maxStrips / max(1, clusters.count)) {
+      !callers.byService[$0].isEmpty
+    }
+    for service in services {
+      for cluster in clusters {
+        var strip = ObjectHistory.Strip(place: names[cluster])
+        if callers.byService[service].contains(cluster) {
+          strip.role = ObjectHistory.Strip.callerRole
+        }
+        tracks.append(Track(service: ServiceID(service), cluster: cluster, strip: strip))
+      }
+    }
+    let exportCount = tracks.reduce(0) { $0 + directory.clusters(of: $1.service).count }
+    interval = .milliseconds(100) * Int64(min(10, 1 + exportCount / Self.exportsPerSample))
+  }
+
+  @inline(never) mutating func sample(_ context: ClientContext) {
+    guard let federation = context.federation else { return }
+    let now = context.now
+    nextSample = now + interval
+    for index in tracks.indices {
+      let view = view(of: tracks[index], federation, context)
+      guard view != tracks[index].view else { continue }
+      var period = ObjectHistory.Period(
+        start: tracks[index].view == nil ? 0 : now.nanoseconds,
+        value: view.condition == .down ? nil : label(of: view.listed.map(\.cluster)),
+        condition: view.condition)
+      period.affected = label(of: view.affected)
+      tracks[index].view = view
+      tracks[index].strip.record(period, limit: Self.maxPeriods)
+    }
+  }
+
+  func histories(_ plan: Plan) -> [ObjectHistory] {
+    services.map { service in
+      var history = ObjectHistory(name: plan.services[service].name)
+      history.placeCount = importerCount
+      history.strips = tracks.filter { $0.service.number == service }.map(\.strip)
+      return history
+    }
+  }
+
+  /// Returns the names of `clusters`, or their number if they are many; nil if there are none.
+  private func label(of clusters: [ClusterID]) -> String? {
+    guard clusters.count <= Self.maxClusters else { return "\(clusters.count) clusters" }
+    let text = clusters.map { names[$0] }.joined(separator: ObjectHistory.siblingSeparator)
+    return clusters.isEmpty ? nil : text
+  }
+
+  private func view(of track: Track, _ federation: FederationState, _ context: ClientContext)
+    -> View
+  {
+    // The nodes of a cluster keep their routes while its control plane is down.
+    var view = View(listed: track.view?.listed ?? [])
+    if regions[track.cluster].allSatisfy({ context.engine.lostRegions[$0] }) {
+      view.condition = .down
+      return view
+    }
+    let member = federation.transport.localMembers[track.cluster]
+    if context.engine.members[member].isUp {
+      view.listed =
+        federation.currentEndpoints(of: track.service, at: member, context.engine).backends
+    }
+    if !context.looksUpEndpoints { applyOwnRoutes(to: &view.listed, of: track, context) }
+    let conditions = view.listed.map { condition(of: $0, in: track, federation, context) }
+    let worstFirst: [ObjectHistory.Condition] = [.gone, .podsGone, .unreachable]
+    guard let worst = worstFirst.first(where: conditions.contains) else { return view }
+    view.condition = worst
+    view.affected = zip(view.listed, conditions).filter { $1 == worst }.map(\.0.cluster)
+    return view
+  }
+
+  /// Corrects the entry of the callers' own cluster, whose pods kube-proxy knows without an export.
+  private func applyOwnRoutes(
+    to listed: inout [ServiceBackend], of track: Track, _ context: ClientContext
+  ) {
+    let table = context.endpoints
+    if !table.hasPod(of: track.service.number, in: track.cluster, where: { table.pods[$0].isReady })
+    {
+      listed.removeAll { $0.cluster == track.cluster }
+    } else if listed.isEmpty {
+      listed = [ServiceBackend(cluster: track.cluster, readyEndpoints: 1)]
+    }
+  }
+
+  /// Returns what has become of the endpoints of `backend`, which the cluster of `track` lists.
+  private func condition(
+    of backend: ServiceBackend, in track: Track, _ federation: FederationState,
+    _ context: ClientContext
+  ) -> ObjectHistory.Condition {
+    let (service, target) = (track.service.number, backend.cluster)
+    if federation.transport.isFull[target], !context.looksUpEndpoints {
+      let (table, now) = (context.endpoints, context.now)
+      func answers(_ pod: PodIndex) -> Bool { table.answers(pod, at: now) }
+      guard table.hasPod(of: service, in: target, where: answers) else { return .gone }
+      let pods = backend.podsAsOf.map { table.exportedPods(of: service, in: target, asOf: $0) }
+      if pods?.allSatisfy(answers) == false { return .podsGone }
+    } else if context.readyEndpoints(of: track.service, at: target.number) == 0 {
+      return .gone
+    }
+    let isCut = regions[track.cluster].allSatisfy { own in
+      regions[target].allSatisfy { context.engine.isPartitioned(own, from: $0) }
+    }
+    return isCut ? .unreachable : .current
+  }
+}
+
+extension Array {
+  /// Returns at most `limit` elements in their order, and leaves out the preferred ones last.
+  fileprivate func first(_ limit: Int, preferring isPreferred: (Element) -> Bool) -> [Element] {
+    let ranked =
+      indices.filter { isPreferred(self[$0]) } + indices.filter { !isPreferred(self[$0]) }
+    return ranked.prefix(limit).ordered().map { self[$0] }
+  }
+}
