@@ -57,6 +57,8 @@ extension FederationAgent {
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff
+    case .fetching where mirrors[i].settings.fetchesLists:
+      return .silence(since: mirrors[i].reflector.lastActivity)
     case .fetching, .settling: return .listing
     case .opening, .watching:
       guard mirrors[i].inbox.first != nil else {
@@ -96,6 +98,9 @@ extension FederationAgent {
     guard let i = server(for: importer), servers[i].window.isRecovering else { return nil }
     return servers[i].window.retransmitAt
   }
+
+  /// Returns whether this agent has used up the retries of a write to `target`.
+  package func hasGivenUp(on target: ClusterID) -> Bool { calls?.hasGivenUp(on: target) ?? false }
 
   /// Returns whether a call that this agent sent to `target` before `time` is still unanswered.
   package func awaitsCall(to target: ClusterID, sentBefore time: SimTime) -> Bool {

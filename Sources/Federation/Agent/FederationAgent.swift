@@ -116,9 +116,11 @@ public struct FederationAgent: Sendable {
               settings.costs.linkCalls == nil ? (1, 1) : (0, 0)
           }
         }
-        return PeerMirror(
+        var mirror = PeerMirror(
           origin: source.cluster, importer: cluster, scope: source.scope, settings: settings,
           draws: draws(source.cluster, 0))
+        mirror.refusalBackoff = setup.refusalBackoff(of: source.scope)
+        return mirror
       })
     servers = ContiguousArray(
       setup.importers(of: cluster).map { importer in

@@ -45,6 +45,14 @@ public struct FederationSetup: Equatable, Sendable {
     watches.habits.isDisjoint(with: .careless) && watches.copyRetry?.giveUpAfter == nil
   }
 
+  /// Returns the backoff of a mirror with `scope` whose writes are refused: that of an agent's work
+  /// queue, or of a failed poll. Returns nil for other mirrors.
+  func refusalBackoff(of scope: WatchScope) -> RetryPolicy? {
+    if scope.hasWorks, strategy == .hubPull { return agents.retry }
+    guard strategy == .snapshotDiff else { return nil }
+    return RetryPolicy(base: watches.backoff.lowerBound, longest: watches.backoff.upperBound)
+  }
+
   /// Returns the clusters that `cluster` watches, with the scope of each watch; ascending.
   func watchedClusters(of cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
     switch strategy {

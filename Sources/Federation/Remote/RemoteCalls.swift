@@ -74,6 +74,9 @@ struct RemoteCalls: Sendable {
   /// The attempts that wait for an answer, oldest first.
   private var inFlight: ContiguousArray<(item: Int, attempt: Attempt)> = []
   private var lastCall: UInt64
+  /// For each target, the items whose latest attempt has failed, if the policy gives items up.
+  /// Never iterated.
+  private var failed: [ClusterID: Set<Int>] = [:]
   /// The targets that are known to be down. Attempts for them fail at once.
   private var gone: ClusterSet = ClusterSet()
 
@@ -93,6 +96,11 @@ struct RemoteCalls: Sendable {
   var blocker: ProgressBlocker? {
     held.first { $0.attempt.blocker != nil }?.attempt.blocker
       ?? (queue.isSaturated ? .workers : queue.waitingCount > 0 ? .retryBackoff : nil)
+  }
+
+  /// Returns whether a write to `target` has failed, and no retry is queued.
+  func hasGivenUp(on target: ClusterID) -> Bool {
+    queue.waitingCount == 0 && failed[target]?.isEmpty == false
   }
 
   func hasCallInFlight(to target: ClusterID, sentBefore time: SimTime) -> Bool {
@@ -136,6 +144,7 @@ struct RemoteCalls: Sendable {
     _ number: Int, _ current: Attempt?, at now: SimTime, _ limits: inout CallLimits,
     _ turn: (KeyID, ClusterID, CopyChange?) -> Turn, _ send: (RemoteWrite, ClusterID) -> Void
   ) {
+    if !failed.isEmpty { failed[items[number].target]?.remove(number) }
     guard var attempt = refreshed(current, of: number, at: now, turn) else { return }
     let target = items[number].target
     attempt.blocker = nil
@@ -196,6 +205,9 @@ struct RemoteCalls: Sendable {
   private mutating func fail(_ number: Int, _ attempt: Attempt?, at now: SimTime) {
     items[number].change = items[number].change?.following(attempt?.change) ?? attempt?.change
     queue.fail(number, at: now)
+    if settings.retry.giveUpAfter != nil {
+      failed[items[number].target, default: []].insert(number)
+    }
   }
 
   /// Handles the answer to `call`. Returns nil unless that was the write of an attempt.

@@ -40,6 +40,13 @@ extension PeerMirror {
     var commit = commit
     noteOrders(commit.copies)
     let time = charge(commit, context)
+    // A poll writes only the differences. The store can show those once it has the last cursor.
+    if settings.fetchesLists, context.store.revision >= cursorModRevision {
+      commit.copies.removeAll { copy in
+        guard case .put(let key, let value) = copy else { return false }
+        return context.store.record(of: key)?.value == value
+      }
+    }
     let key = context.catalogue.cursorKey(of: origin)
     // The comparison fences: whoever read an older cursor changes nothing.
     commit.mutations =

@@ -105,6 +105,12 @@ extension PeerMirror {
       for event in frame.events { claimIfNeeded(event.key, event.value, context) }
     }
     inbox.accept(frame)
+    // A new event does not wait for the backoff of a work queue.
+    if refusalBackoff != nil, inbox.received > before, !frame.events.isEmpty,
+      let retryAt = pending?.retryAt
+    {
+      pending?.retryAt = min(retryAt, context.now + settings.commitRetryAfter)
+    }
     if inbox.received == before {
       // Repeated or early: say again where we are, for the sender's timers.
       context.send(acknowledgement, to: origin, .control)

@@ -59,6 +59,8 @@ public struct PeerMirror: Sendable {
   /// earlier transaction can write copies.
   var listFence: Revision?
   var pending: PendingCommit?
+  /// The waits after a refused transaction; nil if they are those after an unknown outcome.
+  var refusalBackoff: RetryPolicy?
   /// The end of the last frame that takes several transactions: before the cursor is there, it says
   /// nothing about the copies of their first.
   var tornUntil = Revision(0)
@@ -215,6 +217,9 @@ public struct PeerMirror: Sendable {
     let hasCopies = commit.mutations.count > 1 || inbox.waitingEvents.first != nil
     if settings.habits.contains(.stopsWhenGone), hasCopies {
       exit(&context)
+    } else if let refusalBackoff {
+      pending?.failures += 1
+      pending?.retryAt = context.now + refusalBackoff.wait(afterFailures: commit.failures)
     } else {
       commitUnknown(token, context.now)
     }

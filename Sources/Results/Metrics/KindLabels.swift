@@ -124,6 +124,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case lostCall
   /// The controllers of a hub have started, and wait until their caches are filled.
   case hubStart
+  /// A hub has used up its retries, and waits for the next change of the object.
+  case retriesExhausted
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

@@ -32,7 +32,8 @@ final class CutMemberTests: XCTestCase {
         try run(load: "\(holders), lease: { ttl: 5s }, timeout: \(timeout)", seed: seed).sum(
           .leasesLost)
       }
-      XCTAssertEqual(losses.reduce(0, +), 4 * 6, accuracy: 4 * 2, "\(losses)")
+      let total: Int64 = losses.reduce(0, +)
+      XCTAssertEqual(Double(total) / 4, 6, accuracy: 2, "\(losses)")
     }
     XCTAssertEqual(try run(load: "\(holders), lease: { ttl: 20s }").sum(.leasesLost), 0)
   }

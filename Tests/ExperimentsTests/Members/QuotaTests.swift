@@ -59,6 +59,12 @@ final class QuotaTests: XCTestCase {
     XCTAssertGreaterThan(outcome.sum(.lagShare, [.kind: "quota"]), 900_000)
   }
 
+  func testAPollDoesNotRewriteUnchangedObjects() throws {
+    try LongRun.require()
+    let outcome = try run("snapshotDiff, listEvery: 100ms", quotas: [3_000_000, 3_000_000])
+    XCTAssertEqual(outcome.sum(.alarms), 0)
+  }
+
   func testTheOtherStrategiesCatchUpOnceTheAlarmIsDisarmed() throws {
     try LongRun.require()
     let repair = "{ at: 125s, do: defragment, group: b }, { at: 130s, do: disarmAlarm, group: b }"

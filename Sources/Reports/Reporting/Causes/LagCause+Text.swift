@@ -57,6 +57,9 @@ extension LagCause {
     case .relist: RootCause("agents fetching full lists", .keyCount)
     case .listInterval: RootCause("the interval between full lists", .listEvery)
     case .rollout: RootCause("the staged rollout", .soak)
+    case .retriesExhausted: RootCause("a hub that has given up after its retries", nil)
+    case .skipped where outcome.settings[.federationPreset] == "linkerd":
+      RootCause("a mirror that has given up after its retries", nil)
     case .skipped:
       RootCause("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:

@@ -141,11 +141,10 @@ public struct LagSampler: Sendable {
     for (from, to) in hops(of: link) {
       if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
     }
-    let heal = engine.disruptions.lastHeal
-    if link.origin == setup.authority,
-      transport.agents[link.origin].awaitsCall(to: link.importer, sentBefore: heal)
-    {
-      return .lostCall
+    if let hub = setup.authority, link.origin == hub {
+      let heal = engine.disruptions.lastHeal
+      if transport.agents[hub].awaitsCall(to: link.importer, sentBefore: heal) { return .lostCall }
+      if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
     }
     if setup.placement?.rollout != nil { return .rollout }
     switch setup.strategy {
@@ -202,6 +201,7 @@ public struct LagSampler: Sendable {
     case .listing where setup.strategy != .snapshotDiff: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
+      if setup.strategy == .snapshotDiff { return .retransmissionBackoff }
       // Once the watch has timed out, the silence is that of an attempt to reconnect.
       guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
       // The timer that fires first ends the silence.
