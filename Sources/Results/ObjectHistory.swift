@@ -29,6 +29,8 @@ public struct ObjectHistory: Equatable, Sendable {
     case notRecorded
     /// A listed cluster no longer has an endpoint of the service, or listed pods no longer answer.
     case gone, podsGone
+    /// A listed cluster has ready pods that are not listed.
+    case podsUnknown
   }
 
   /// The time from one change of a place until the next.
@@ -38,7 +40,7 @@ public struct ObjectHistory: Equatable, Sendable {
     /// The value that the place holds; nil if the object is absent.
     public var value: String?
     public var condition: Condition
-    /// For a service, the listed clusters that are gone or unreachable; otherwise nil.
+    /// For a service, the listed clusters that the condition concerns; otherwise nil.
     public var affected: String?
 
     public init(start: Int64, value: String?, condition: Condition) {

@@ -33,7 +33,7 @@ extension ObjectHistory.Period: ResultFileObject {
   static var initial: Self { Self(start: 0, value: nil, condition: .current) }
   static var fields: [JSONField<Self>] {
     let value = JSONCodec<String?>.nullable(.string).described("Null if the object is absent.")
-    let affected = "For a service, the listed clusters that are gone or unreachable."
+    let affected = "For a service, the listed clusters that the condition concerns."
     return [
       .stored("startNs", \.start, .amount),
       .stored("value", \.value, value),

@@ -25,8 +25,10 @@ extension Metric {
   public static let discoveryLag: Metric = Metric(
     .distribution, "federation.discoveryLag", "discovery lag", .duration, .lower, [.to],
     needs: [.federation],
-    meaning: "The federation.syncLag of the changes to EndpointSlices. Callers that cache DNS "
-      + "answers notice such a change later.")
+    meaning:
+      "The federation.syncLag of the changes to EndpointSlices. It begins with their export, "
+      + "and so omits the time for which an exporter is down. Callers that cache DNS answers "
+      + "notice such a change later.")
   public static let statusLag: Metric = Metric(
     .distribution, "federation.statusLag", "status lag", .duration, .lower,
     [], aliases: ["statusLag"], needs: [.federation],

@@ -83,8 +83,8 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   package static var istioFailover: String {
     "a DestinationRule with \(ejectionLimit): 100, \(connectTimeout): 1s and "
       + "\(localityFailover) to the nearest region, and a VirtualService whose retries have "
-      + "\(attempts): 2, \(perTryTimeout): 1s, \(retryRemoteLocalities): true and "
-      + "\(retryOn): connect-failure,reset,503"
+      + "\(attempts): 2, \(retryRemoteLocalities): true, \(retryOn): connect-failure,reset,503 "
+      + "and a \(perTryTimeout) of 1s plus the server's time"
   }
 
   /// What Karmada needs before it moves pods away from a cluster that is lost for `seconds`.

@@ -41,12 +41,22 @@ final class StaleDiscoveryTests: XCTestCase {
     for (cluster, region) in [("one", "us-east-1"), ("two", "us-east-2")] {
       let outcome = try simulate(yaml: rollout(withoutAgentOf: cluster, in: region))
       let spans = outcome.runs[0].services[0].strips[0].spans(until: outcome.duration)
-      XCTAssertEqual(spans.map(\.period.condition), [.current, .podsGone, .current])
+      XCTAssertEqual(spans.map(\.period.condition), [.current, .podsUnknown, .podsGone, .current])
       let stale = try XCTUnwrap(spans.first { $0.period.condition == .podsGone })
       XCTAssertGreaterThan(stale.end, 130_000_000_000)
       let downtime = outcome.value(.callDowntimeBy, .value, filter: Labels(.kind, "stalePods"))
       XCTAssertEqual(downtime.merged ?? 0, stale.end - stale.period.start, accuracy: 3_000_000_000)
     }
+  }
+
+  func testUndiscoveredPodsRelieveNoOverload() throws {
+    try LongRun.require()
+    let text = rollout(withoutAgentOf: "two", in: "us-east-2")
+      .replacing("updateDeployment", with: "scaleDeployment, replicas: 6")
+      .replacing("{ two: 2 }", with: "{ two: 2 }, podRate: 3/s")
+    let downtime = try simulate(yaml: text).value(
+      .callDowntimeBy, .value, filter: Labels(.kind, "endpointSync"))
+    XCTAssertGreaterThan(downtime.merged ?? 0, 90_000_000_000)
   }
 
   func testNoCallFailsWithASynchronizationOrAGateway() throws {

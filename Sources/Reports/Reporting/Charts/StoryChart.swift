@@ -57,12 +57,15 @@ package struct StoryChart {
   }
 
   /// Returns the chart for a terminal, with a strip for each curve. The lowest bar means zero,
-  /// and the highest leaves a gap to the next strip.
-  func lines(ofFirst count: Int, in frame: ReportFrame) -> [Line] {
+  /// and the highest leaves a gap to the next strip. The strips of `services` share its axis.
+  func lines(ofFirst count: Int, above services: [StripChart.Panel] = [], in frame: ReportFrame)
+    -> [Line]
+  {
     let panels = panels.prefix(count)
     guard frame.draws, count > 0 else { return [] }
     let all = panels.flatMap { panel in panel.curves.map { labels(of: $0, in: panel) } }
-    let plot = TerminalPlot(frame, left: all.map(\.left), right: all.map(\.right))
+    let names: [String] = all.map(\.left) + services.flatMap(\.names)
+    let plot = TerminalPlot(frame, left: names, right: all.map(\.right))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     let strips = panels.flatMap { panel in
       frame.titleLines(panel.title)
@@ -78,7 +81,8 @@ package struct StoryChart {
     let faults = faultRuns.flatMap { title, run in
       FaultLanes(axis: time, run: run).lanes().map { plot.labeledRow(title, $0) }
     }
-    return strips + faults + plot.xAxisLines(time.ticks)
+    let discovered = services.flatMap { $0.rows(of: .services, on: plot, time) }
+    return strips + discovered + faults + plot.xAxisLines(time.ticks)
   }
 
   private func labels(of curve: StoryPanel.Curve, in panel: StoryPanel) -> (

@@ -44,6 +44,7 @@ extension ObjectHistory.Condition {
     switch self {
     case .current, .stale, .behind, .down, .unreachable, .gone: rawValue
     case .podsGone: "pods gone"
+    case .podsUnknown: "behind"
     case .notShared: "not shared"
     case .notPlaced: "not placed"
     case .noLeader: "no leader"
@@ -60,7 +61,11 @@ extension ObjectHistory.Period {
   /// The words for the condition, with the clusters that it concerns.
   var conditionText: String {
     guard let affected else { return condition.text }
-    return condition == .podsGone ? "pods in \(affected) gone" : "\(affected) \(condition.text)"
+    return switch condition {
+    case .podsGone: "pods in \(affected) gone"
+    case .podsUnknown: "new pods in \(affected) unknown"
+    default: "\(affected) \(condition.text)"
+    }
   }
 }
 

@@ -13,6 +13,8 @@ struct ServiceChart {
   /// For each scenario that records services, the run with the longest downtime of calls.
   private let runs: [ObjectRun]
   private let frame: ReportFrame
+  /// The names of the other scenarios.
+  private let unrecorded: [String]
   /// The service whose stale discovery causes the worst harm of a scenario; nil if there is none.
   private let blamed: String?
 
@@ -27,6 +29,9 @@ struct ServiceChart {
       let name = outcomes.count > 1 ? outcomes.shortNames[index] : ""
       return ObjectRun(outcome: outcomes[index], run: run, name: name, expectations: [])
     }
+    unrecorded = zip(outcomes, outcomes.shortNames).filter {
+      $0.0.runs.allSatisfy(\.services.isEmpty)
+    }.map(\.1)
     let worstHarms = summary.causes.compactMap(\.allBreakdowns.first)
     blamed = worstHarms.compactMap { $0.parts[$0.main].staleService }.first
   }
@@ -39,12 +44,21 @@ struct ServiceChart {
   var blocks: [ReportBlock] {
     let title = frame.wrapped("Endpoints that each cluster has discovered", .title)
     let panels = services.flatMap { self.panels(of: $0) }
-    let hasLabels = panels.flatMap(\.strips).contains { !$0.role.isEmpty }
+    return [.group([.lines(title)] + chart.blocks(of: panels) + ReportBlock.paragraphs(notes))]
+  }
+
+  /// The legend, and what the strips cannot show.
+  private var notes: [String] {
     let legend =
-      "Stale is the time for which a cluster lists endpoints that are gone or unreachable."
-    return [
-      .group([.lines(title)] + chart.blocks(of: panels) + [.paragraph(hasLabels ? legend : "")])
-    ]
+      "A strip names the clusters that lookups return. It is stale while listed endpoints are "
+      + "gone (shaded), or unreachable or behind (dashed)."
+    let isProxied = { (run: ObjectRun) in run.outcome.settings[.endpointChoice] == "ambassador" }
+    let proxies = runs.filter(isProxied).map { source in
+      let place = source.name.isEmpty ? "" : " in \(source.name)"
+      return "The callers' proxies\(place) eject failing endpoints that stay listed."
+    }
+    let missing = unrecorded.map { "The result of \($0) records no discovered endpoints." }
+    return (frame.draws ? [legend] : []) + proxies + missing
   }
 
   /// The chart of a few services for a web page, besides that of the `excerpt`.
@@ -55,21 +69,22 @@ struct ServiceChart {
 
   /// The strips that explain the worst harm; empty unless stale discovery causes it. A comparison
   /// on a terminal has one strip for each scenario.
-  var excerpt: [ReportBlock] {
+  var excerpt: [ReportBlock] { chart.blocks(of: excerptPanels) }
+
+  var excerptPanels: [StripChart.Panel] {
     guard let blamed, frame.format != .terminal || frame.draws else { return [] }
-    guard frame.format == .terminal else { return chart.blocks(of: panels(of: blamed)) }
+    guard frame.format == .terminal else { return panels(of: blamed) }
     let isComparison = runs.contains { !$0.name.isEmpty }
     var panels = panels(of: blamed, callerLimit: isComparison ? 1 : Self.excerptSize)
     let title = "Endpoints of \(blamed) that its callers have discovered"
     for (index, panel) in panels.enumerated() {
       panels[index].title = index == 0 ? title : ""
       for row in panel.strips.indices {
-        // Without labels on the right, the time axis is as wide as that of the calls above.
         panels[index].strips[row].role = ""
         if !panel.source.name.isEmpty { panels[index].strips[row].place = panel.source.name }
       }
     }
-    return chart.blocks(of: panels)
+    return panels
   }
 
   private var chart: StripChart { StripChart(subject: .services, runs: runs, frame: frame) }
@@ -102,7 +117,7 @@ struct ServiceChart {
       let values = panel.strips.flatMap(\.periods).compactMap(\.value).distinct
       let exporters = values.flatMap { $0.split(separator: ObjectHistory.siblingSeparator) }
       // A narrow period has room only for the number of its clusters.
-      if exporters.count > values.count {
+      if exporters.count > 1 {
         panel.title += ", exported by \(exporters.map(String.init).distinct.listed)"
       }
       return panel
@@ -125,7 +140,7 @@ struct ServiceChart {
 }
 
 extension ObjectRun {
-  /// Returns the nanoseconds for which `strip` lists endpoints that are gone or unreachable.
+  /// Returns the nanoseconds for which `strip` lists endpoints that are outdated or unreachable.
   fileprivate func staleTime(of strip: ObjectHistory.Strip) -> Int64 {
     let spans = strip.spans(until: run.endTime).filter { $0.period.affected != nil }
     return spans.reduce(0) { $0 + max(0, $1.end - $1.period.start) }

@@ -20,6 +20,19 @@ struct StripChart {
       }
       if source.outcome.runs.count > 1 { title += ", seed \(source.run.seed)" }
     }
+
+    /// The labels on the left of the strips.
+    var names: [String] { strips.map { source.shortName($0.place) } }
+
+    /// Returns the heading and the strips for a terminal.
+    func rows(of subject: Subject, on plot: TerminalPlot, _ axis: TimeAxis) -> [Line] {
+      let rows = zip(names, strips).map { name, strip in
+        let drawing = TerminalStrip(
+          strip, of: subject, until: source.run.endTime, axis, plot.frame.charset)
+        return plot.labeledRow(name, drawing.spans, strip.role)
+      }
+      return (title.isEmpty ? [] : plot.frame.wrapped(title, .title)) + rows
+    }
   }
 
   let subject: Subject
@@ -28,10 +41,13 @@ struct StripChart {
 
   private var duration: Int64 { max(1, runs.map(\.outcome.duration).max() ?? 0) }
 
-  /// Returns the chart. It is a table in Markdown, and on a terminal that draws no charts.
+  /// Returns the chart. Markdown, and a terminal that draws no charts, get tables or sentences.
   func blocks(of panels: [Panel]) -> [ReportBlock] {
     guard !panels.isEmpty else { return [] }
     if frame.format == .html { return panels.map { .lanes(lanes(of: $0)) } }
+    if frame.format == .terminal, !frame.draws, subject == .services {
+      return panels.flatMap(sentences)
+    }
     guard frame.format == .terminal, frame.draws else {
       return panels.map { .table(table(of: $0)) }
     }
@@ -41,19 +57,10 @@ struct StripChart {
   // MARK: Terminal
 
   private func lines(of panels: [Panel]) -> [Line] {
-    let names = panels.flatMap { panel in panel.strips.map { panel.source.shortName($0.place) } }
+    let names = panels.flatMap(\.names)
     let plot = TerminalPlot(frame, left: names, right: panels.flatMap(\.strips).map(\.role))
     let axis = TimeAxis(duration: duration, columns: plot.columns)
-    var lines: [Line] = []
-    for panel in panels {
-      if !panel.title.isEmpty { lines += frame.wrapped(panel.title, .title) }
-      for strip in panel.strips {
-        let drawing = TerminalStrip(
-          strip, of: subject, until: panel.source.run.endTime, axis, frame.charset)
-        lines.append(
-          plot.labeledRow(panel.source.shortName(strip.place), drawing.spans, strip.role))
-      }
-    }
+    var lines = panels.flatMap { $0.rows(of: subject, on: plot, axis) }
     let sharesFaults = runs.map(\.outcome).haveSameTimeline
     for source in sharesFaults ? runs.prefix(1) : runs[...] {
       let title = sharesFaults ? "faults" : source.name
@@ -102,6 +109,15 @@ struct StripChart {
       }
     }
     return table
+  }
+
+  /// Returns a sentence for each strip, because lists of clusters are too wide for a table.
+  private func sentences(of panel: Panel) -> [ReportBlock] {
+    let sentences = panel.strips.map { strip in
+      let periods = strip.periods.map { "from \($0.start.instantText), \(text(of: $0))" }
+      return "- \(title(of: strip, in: panel)): \(periods.joined(separator: "; "))."
+    }
+    return ReportBlock.paragraphs([panel.title] + sentences)
   }
 
   private func title(of strip: ObjectHistory.Strip, in panel: Panel) -> String {

@@ -86,7 +86,7 @@ struct TerminalStrip {
     case .notShared, .notPlaced: "·"
     case .stale, .gone, .podsGone: charset == .ascii ? "#" : "░"
     case .notRecorded: " "
-    case .behind, .noLeader, .noQuorum, .down, .unreachable: "╌"
+    case .behind, .noLeader, .noQuorum, .down, .unreachable, .podsUnknown: "╌"
     }
   }
 }

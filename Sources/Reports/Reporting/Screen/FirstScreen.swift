@@ -23,8 +23,7 @@ package struct FirstScreen {
   private let checks: ExpectationTable
   let story: StoryChart?
   private let objects: ObjectChart
-  /// The strips of the discovered endpoints; empty unless they explain the worst harm.
-  private let discovery: [ReportBlock]
+  private let services: ServiceChart
   private let requests: RequestTable
 
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
@@ -33,7 +32,7 @@ package struct FirstScreen {
     table = ScreenTable(summary, findings: verdict.findings)
     checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
     (objects, requests) = (ObjectChart(summary.objects, frame), RequestTable(summary.objects))
-    discovery = ServiceChart(summary, frame).excerpt
+    services = ServiceChart(summary, frame)
     // The strips of named objects already show how long replication takes.
     let chart = StoryChart(report.shown, summary.causes)
     story = chart?.topic == .delay(.syncLag) && !summary.objects.isEmpty ? nil : chart
@@ -48,7 +47,7 @@ package struct FirstScreen {
   }
 
   /// The strips and requests of named objects, and stale discovery, for a web page or Markdown.
-  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() + discovery }
+  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() + services.excerpt }
 
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
@@ -60,7 +59,8 @@ package struct FirstScreen {
   var blocks: [ReportBlock] {
     let (expectations, write, latency) = (expectations, write, latency)
     let strips = latency?.lines(in: frame) ?? []
-    let charts = (0...2).map { story?.lines(ofFirst: $0, in: frame) ?? [] }
+    let (discovery, stalePanels) = (services.excerpt, services.excerptPanels)
+    let charts = (0...2).map { story?.lines(ofFirst: $0, above: stalePanels, in: frame) ?? [] }
     let (warnings, essential) = (summary.warnings, summary.samplingWarnings.count)
     let notes = warnings + summary.assumptions
     let faults = summary.headline.faults.map { $0.capitalizedFirst + "." }
@@ -91,7 +91,8 @@ package struct FirstScreen {
         .group(count(.write) > 0 ? write : []),
       ]
       let harm: [ReportBlock] = [
-        .group([.lines(chart)] + ReportBlock.paragraphs(events)), .group(discovery),
+        .group([.lines(chart)] + ReportBlock.paragraphs(events)),
+        .group(chart.isEmpty ? discovery : []),
       ]
       all += story?.topic.isOutage == false ? harm + usual : usual + harm
       all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failureLines)])]

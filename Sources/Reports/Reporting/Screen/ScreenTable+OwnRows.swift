@@ -41,7 +41,7 @@ extension ScreenTable {
   }
 
   private var discoveryRows: [Row] {
-    let label = "changed endpoints discovered, longest"
+    let label = "discovery after an export, longest"
     let unchanged = row(label, of: .discoveryLag) {
       $0.value(.endpointChanges, .value).present.max() == 0 ? "no change" : nil
     }

@@ -32,6 +32,14 @@ extension EndpointTable {
     }
   }
 
+  /// Returns whether `group` has a ready pod of `service` that its export of `asOf` does not list.
+  public func hasPod(of service: Int, in group: ClusterID, missingFromExport asOf: Revision) -> Bool
+  {
+    guard let cluster = groups.firstIndex(of: group) else { return false }
+    let revision = max(asOf, initialRevisions[cluster])
+    return hasPod(of: service, in: group) { pods[$0].isReady && !isListed($0, asOf: revision) }
+  }
+
   /// Returns the pods whose addresses a caller has at `site`, given the `known` endpoints of
   /// `service`; nil if it has a stable address instead.
   public func addressedPods(of service: Int, at site: Int, among known: [SiteEndpoints])

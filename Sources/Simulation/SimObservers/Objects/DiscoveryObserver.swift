@@ -15,6 +15,8 @@ struct DiscoveryObserver: Sendable {
     var listed: [ServiceBackend] = []
     var condition: ObjectHistory.Condition = .current
     var affected: [ClusterID] = []
+    /// The listed clusters that have further pods.
+    var incomplete: [ServiceBackend] = []
   }
 
   private struct Track: Sendable {
@@ -122,9 +124,19 @@ struct DiscoveryObserver: Sendable {
     if !context.looksUpEndpoints { applyOwnRoutes(to: &view.listed, of: track, context) }
     let conditions = view.listed.map { condition(of: $0, in: track, federation, context) }
     let worstFirst: [ObjectHistory.Condition] = [.gone, .podsGone, .unreachable]
-    guard let worst = worstFirst.first(where: conditions.contains) else { return view }
-    view.condition = worst
-    view.affected = zip(view.listed, conditions).filter { $1 == worst }.map(\.0.cluster)
+    view.incomplete = view.listed.filter { backend in
+      guard let asOf = backend.podsAsOf else { return false }
+      return context.endpoints.hasPod(
+        of: track.service.number, in: backend.cluster, missingFromExport: asOf)
+    }
+    if let worst = worstFirst.first(where: conditions.contains) {
+      view.condition = worst
+      view.affected = zip(view.listed, conditions).filter { $1 == worst }.map(\.0.cluster)
+    } else if let earlier = track.view?.incomplete {
+      // Every new pod is unknown for a moment, so only an export that outlasts a sample counts.
+      view.affected = view.incomplete.filter(earlier.contains).map(\.cluster)
+      if !view.affected.isEmpty { view.condition = .podsUnknown }
+    }
     return view
   }
 

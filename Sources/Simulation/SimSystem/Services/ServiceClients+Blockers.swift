@@ -34,6 +34,9 @@ extension ServiceClients {
       let deadPod = cause == .deadPod ? call.server.pod : nil
       found = blocker(of: hop, deadPod: deadPod, inCluster: found, context)
     }
+    if let hop, call.failure?.cause == .overload, lacksNewPods(hop, context) {
+      found = .endpointSync
+    }
     if call.failure?.cause == .staleDNS, call.client.ignoresTimeToLive { found = .ignoredTTL }
     call.failure?.blocker = found
     reportFailures(behind: call, &context)

@@ -57,6 +57,15 @@ extension ServiceClients {
     }
   }
 
+  /// Returns whether `hop` has called a cluster with ready pods that the caller does not know.
+  func lacksNewPods(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    guard let called = hop.endpoints.first(where: { $0.site == hop.tried.last }),
+      let asOf = called.podsAsOf
+    else { return false }
+    return context.endpoints.hasPod(
+      of: hop.service, in: ClusterID(called.site), missingFromExport: asOf)
+  }
+
   private func reaches(_ place: Int, from source: MeshHop.Source, _ context: ClientContext) -> Bool
   {
     let paths: RoundTripPath =
