@@ -1,4 +1,6 @@
+import FedsimReporting
 import FedsimResults
+import FedsimRunner
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
