@@ -248,14 +248,7 @@ public struct FederationAgent: Sendable {
         carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
       }
     case .message(.summary(let known), let peer): compare(known, of: peer, &context)
-    case .message(.wanted(let keys), let peer):
-      let refused = keys.count { !context.catalogue.isShared($0, with: peer) }
-      if refused > 0 { context.effects.append(.refused(refused, to: peer)) }
-      if calls?.purpose == .copies {
-        for key in keys { calls?.add(key, for: peer, at: context.now) }
-      } else {
-        tell(peer, keys, .antiEntropy, &context)
-      }
+    case .message(.wanted(let keys), let peer): sendRequested(keys, to: peer, &context)
     case .message(.probe(let number), let peer):
       context.effects.append(
         .send(answer(toProbe: number, of: peer, context.store), to: peer, .heartbeat))
@@ -266,6 +259,19 @@ public struct FederationAgent: Sendable {
     case .noSpace(let token): ended(token, .noSpace, &context)
     case .storeAdvanced: readNews(&context)
     case .wake(let part): wake(part, &context)
+    }
+  }
+
+  /// Sends `peer` the objects that it has requested, and reports those that it may not have.
+  private mutating func sendRequested(
+    _ keys: [KeyID], to peer: ClusterID, _ context: inout AgentContext
+  ) {
+    let refused = keys.count { !context.catalogue.isShared($0, with: peer) }
+    if refused > 0 { context.effects.append(.refused(refused, to: peer)) }
+    if calls?.purpose == .copies {
+      for key in keys { calls?.add(key, for: peer, at: context.now) }
+    } else {
+      tell(peer, keys, .antiEntropy, &context)
     }
   }
 

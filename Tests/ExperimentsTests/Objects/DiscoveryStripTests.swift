@@ -50,12 +50,13 @@ final class DiscoveryStripTests: XCTestCase {
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))\n\(text)")
     let run = try TracedRun(plan: plan, seed: draws.below(1_000), tracesSystem: true)
     var calls: [(time: Int64, from: Int, to: Int)] = []
-    _ = run.run(until: run.engine.end, progress: { true }) { event in
+    func record(_ event: RunEvent) -> Bool {
       if case .system(.siteCalled(let site, _, let caller)) = event {
         calls.append((run.engine.now.nanoseconds, caller.number, site))
       }
       return true
     }
+    _ = run.run(until: run.engine.end, progress: { true }, consume: record)
     let result = run.finish { _ in }
     XCTAssertGreaterThan(calls.count, 20, text)
     let sampling: Int64 = 250_000_000

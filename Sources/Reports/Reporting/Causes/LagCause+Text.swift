@@ -35,13 +35,7 @@ extension LagCause {
       }?.cause
         ?? QueueKind.bandwidth.cause(in: outcome)
     case .gossip: RootCause("gossip, which carries only a few updates per round", nil)
-    case .outage where outcome.faults.map(\.kind).distinct == [.partition]:
-      RootCause("the partition", .faultLength)
-    case .outage where outcome.hasLostCenter:
-      RootCause(
-        "the outage of the \(outcome.system?.failover == .noHub ? "broker or primary" : "hub")", nil
-      )
-    case .outage: RootCause("a cluster being down or cut off", nil)
+    case .outage: outcome.interruptionOfReplication
     case .lostCommit:
       RootCause("an agent waiting for a commit that was lost in an election", .requestTimeout)
     case .retryBackoff: RootCause("the hub's backoff after failed calls", .retryBackoff)
@@ -83,6 +77,16 @@ extension LagCause {
 }
 
 extension Outcome {
+  /// The outage that keeps changes from being replicated, as a cause.
+  fileprivate var interruptionOfReplication: RootCause {
+    if faults.map(\.kind).distinct == [.partition] {
+      return RootCause("the partition", .faultLength)
+    }
+    guard hasLostCenter else { return RootCause("a cluster being down or cut off", nil) }
+    let center = system?.failover == .noHub ? "broker or primary" : "hub"
+    return RootCause("the outage of the \(center)", nil)
+  }
+
   /// The NOSPACE alarm as a cause, with the clusters that have raised it.
   var exhaustedQuota: RootCause {
     let full = clusters.map(\.name).filter { total(.alarms, filter: Labels(.cluster, $0)) > 0 }

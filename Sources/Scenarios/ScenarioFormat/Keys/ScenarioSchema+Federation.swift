@@ -120,8 +120,8 @@ extension ScenarioSchema {
           + "endpoints, and `locality` the nearest such region. `localFirst` uses local endpoints "
           + "if there are any, and otherwise all remote ones. `all` uses all endpoints equally. "
           + "`ambassador` models a proxy with outlier detection, which calls the nearest cluster, "
-          + "tries another after 1 s, and ejects one after five consecutive failures. In Istio, that "
-          + "needs both a DestinationRule and a VirtualService."
+          + "tries another after 1 s, and ejects one after five consecutive failures. In Istio, "
+          + "that needs both a DestinationRule and a VirtualService."
       )
       .tuned("ambassador", for: .calls, as: "a proxy with retries and outlier detection")
       .tuned("all", for: .calls, as: "calls to the endpoints of all clusters")
