@@ -225,7 +225,8 @@ final class WatchServerTests: XCTestCase {
     _ = harness.open(.watch(after: Revision(1)), attempt: 5)
     XCTAssertEqual(harness.open(.list, attempt: 4), [])
     XCTAssertEqual(harness.step(.message(.ping(.attempt(4)))), [])
-    XCTAssertEqual(harness.step(.message(.ping(.attempt(5)))), [.pong(.attempt(5))])
+    XCTAssertEqual(
+      harness.step(.message(.ping(.attempt(5)))), [.pong(.attempt(5), after: Revision(1))])
     XCTAssertTrue(harness.server.isWatching)
 
     // A repeated request for the running stream is granted again, and nothing is sent twice.
@@ -239,7 +240,8 @@ final class WatchServerTests: XCTestCase {
     harness = ServerHarness()
     _ = harness.open(.watch(after: Revision(1)), attempt: 3)
     let closed = FederationMessage.closed(.attempt(3), .unknownStream)
-    XCTAssertEqual(harness.step(.message(.ping(.attempt(3)))), [.pong(.attempt(3))])
+    XCTAssertEqual(
+      harness.step(.message(.ping(.attempt(3)))), [.pong(.attempt(3), after: Revision(1))])
     XCTAssertEqual(harness.step(.restarted), [])
     XCTAssertEqual(harness.step(.message(.ping(.attempt(3)))), [closed])
     let ack = FederationMessage.acknowledge(.attempt(3), through: Revision(1), hasGap: false)

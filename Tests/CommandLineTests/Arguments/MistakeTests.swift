@@ -50,7 +50,7 @@ final class MistakeTests: XCTestCase {
         "run --chart sumary x",
         "The value 'sumary' is invalid for '--chart <list>'. Did you mean 'summary'? Valid values: "
           + "answer, summary, latency, percentiles, cdf, histogram, timeline, heatmap, leaders, "
-          + "staleness, traffic, failover, objects, why, setup, all, none.",
+          + "staleness, traffic, failover, objects, services, why, setup, all, none.",
         "run", #line
       ),
       (
