@@ -74,10 +74,14 @@ final class StaleDiscoveryTests: XCTestCase {
   func testASavedResultShowsTheStaleEndpointsInEveryFormat() throws {
     try LongRun.require()
     let saved = printed(["run", "-", "--format", "json"], input: Self.lostRegion)
-    for options in [[], ["--chart", "services"], ["--format", "html"], ["--format", "markdown"]] {
+    for options in [[], ["--chart", "services"], ["--format", "markdown"]] {
       let report = printed(["report", "-"] + options, input: saved)
       XCTAssertTrue(report.contains("us-east-1 gone"), "\(options)")
       XCTAssertTrue(options.isEmpty || report.contains("stale 20 s"), "\(options)")
+    }
+    try withFolder { folder in
+      _ = printed(["report", "-", "--html", "\(folder)/page.html"], input: saved)
+      XCTAssertTrue(try read("\(folder)/page.html").contains("us-east-1 gone"))
     }
     let proxied = printed(
       ["run", "-", "--set", "endpointChoice=ambassador"], input: Self.lostRegion)

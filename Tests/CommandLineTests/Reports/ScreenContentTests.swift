@@ -48,7 +48,7 @@ final class ScreenContentTests: XCTestCase {
     try expect(
       outcomes, "Why stretched is slow: the average write from c", "Raft append",
       "Federated does better: in stretched", "cannot reach etcd's quorum", "because Raft's",
-      "The price is", "change synchronized.* at once", "endpoints discovered.* no change")
+      "The price is", "change synchronized.* at once", "discovery after an export.* no change")
     let equal = try ScreenRules.check([outcomes[0], outcomes[0]])
     XCTAssertFalse(equal.contains("log scale") || equal.contains("Successful"), equal)
   }
@@ -104,7 +104,7 @@ final class ScreenContentTests: XCTestCase {
     try LongRun.require()
     let fault = "faults: [{ at: 8s, kind: endpoints, service: shop, group: a, ready: 1 }]"
     let run = try outcome(Self.federated + Self.writes + fault)
-    try expect([run], #"endpoints discovered, longest [56]\d ms"#, #"synchronized .* \d+ ms"#)
+    try expect([run], #"discovery after an export, longest [56]\d ms"#, #"synchronized .* \d+ ms"#)
     XCTAssertNil(AverageWrite(run, Scorecard(run)))
   }
 
