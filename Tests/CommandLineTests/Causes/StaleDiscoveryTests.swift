@@ -59,6 +59,10 @@ final class StaleDiscoveryTests: XCTestCase {
     let downtime = try simulate(yaml: text).value(
       .callDowntimeBy, .value, filter: Labels(.kind, "endpointSync"))
     XCTAssertGreaterThan(downtime.merged ?? 0, 90_000_000_000)
+    // Three pods would be overloaded too, so the synchronization is not the cause.
+    let tooFew = try simulate(yaml: text.replacing("replicas: 6", with: "replicas: 3"))
+    let blamed = tooFew.value(.callDowntimeBy, .value, filter: Labels(.kind, "endpointSync"))
+    XCTAssertEqual(blamed.merged ?? 0, 0)
   }
 
   func testNoCallFailsWithASynchronizationOrAGateway() throws {

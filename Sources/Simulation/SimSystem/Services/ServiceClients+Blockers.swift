@@ -34,7 +34,9 @@ extension ServiceClients {
       let deadPod = cause == .deadPod ? call.server.pod : nil
       found = blocker(of: hop, deadPod: deadPod, inCluster: found, context)
     }
-    if let hop, call.failure?.cause == .overload, lacksNewPods(hop, context) {
+    if let hop, let pod = call.server.pod, call.failure?.cause == .overload,
+      lacksNewPods(hop, beside: pod, context)
+    {
       found = .endpointSync
     }
     if call.failure?.cause == .staleDNS, call.client.ignoresTimeToLive { found = .ignoredTTL }

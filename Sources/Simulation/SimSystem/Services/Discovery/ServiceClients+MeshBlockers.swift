@@ -57,13 +57,18 @@ extension ServiceClients {
     }
   }
 
-  /// Returns whether `hop` has called a cluster with ready pods that the caller does not know.
-  func lacksNewPods(_ hop: MeshHop, _ context: ClientContext) -> Bool {
-    guard let called = hop.endpoints.first(where: { $0.site == hop.tried.last }),
-      let asOf = called.podsAsOf
+  /// Returns whether `pod` is overloaded only because the caller of `hop` does not know the other
+  /// ready pods of its cluster.
+  func lacksNewPods(_ hop: MeshHop, beside pod: PodIndex, _ context: ClientContext) -> Bool {
+    let table = context.endpoints
+    guard let site = hop.tried.last,
+      let known = table.addressedPods(of: hop.service, at: site, among: hop.endpoints)
     else { return false }
-    return context.endpoints.hasPod(
-      of: hop.service, in: ClusterID(called.site), missingFromExport: asOf)
+    let ready = table.podsByService[hop.service].count {
+      table.cluster(ofPod: $0) == table.cluster(ofPod: pod) && table.pods[$0].isReady
+    }
+    let needed = context.queues.utilization(of: pod.number) * Double(known.count)
+    return known.count < ready && needed <= Double(ready)
   }
 
   private func reaches(_ place: Int, from source: MeshHop.Source, _ context: ClientContext) -> Bool
