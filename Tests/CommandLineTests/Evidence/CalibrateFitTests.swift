@@ -38,6 +38,8 @@ final class CalibrateFitTests: XCTestCase {
           """)
       XCTAssertEqual(stage.runFastest("calibrate", "-"), expected, stage.printed + stage.complained)
       XCTAssertEqual(stage.printed.contains("A slow client."), expected == .done)
+      let total = expected == .done ? "1 of 1 (1 known)" : "1 of 1"
+      XCTAssertTrue(stage.printed.contains("| throughput: \(total) |"), stage.printed)
     }
   }
 

@@ -24,7 +24,10 @@ public struct CalibrationText: Sendable {
 
   /// The last line, of fixed form.
   public func closing(_ totals: CalibrationTotals) -> String {
-    func tally(_ tally: CalibrationTotals.Tally) -> String { "\(tally.outside) of \(tally.rows)" }
+    func tally(_ tally: CalibrationTotals.Tally) -> String {
+      let known = tally.knownDeviations
+      return "\(tally.outside + known) of \(tally.rows)" + (known == 0 ? "" : " (\(known) known)")
+    }
     let error = totals.medianError.map { ($0 * 100).fixed(2) + "%" } ?? "-"
     return
       "p50: median error \(error), \(tally(totals.latency)) rows outside tolerance | throughput: "
@@ -82,7 +85,7 @@ public struct CalibrationText: Sendable {
         + row.simulatedRate.fixed(0).paddedLeft(to: 8)
         + Self.percent(row.error).paddedLeft(to: 8) + Self.time(row.measuredP50).paddedLeft(to: 8)
         + Self.time(row.simulatedP50).paddedLeft(to: 7) + busy.paddedLeft(to: 9) + remark
-      lines.append(marked(line, row.isOutside == true))
+      lines.append(marked(line, row.isOutside == true || row.knownDeviation != nil))
       lines += row.knownDeviation?.folded(to: 80, head: "    Known deviation: ", indent: 4) ?? []
     }
     return lines

@@ -61,7 +61,7 @@ extension MeasuredCluster {
     guard let result = results[phase(of: row)] else { return nil }
     let simulated = Quantile.three(of: result.samples[position[row.member]])
     let ratio = result.rate / max(row.operationsPerSecond, 1e-9)
-    let isOff = abs(ratio - 1) > row.tolerance
+    let isOff = row.isJudged && abs(ratio - 1) > row.tolerance
     let known = row.knownDeviation.flatMap {
       isOff && abs(ratio - 1 - $0.error) <= Floors.drift * (1 + $0.error) ? $0.reason : nil
     }

@@ -124,7 +124,10 @@ public enum Floors {
 /// The totals over all files of a calibration.
 public struct CalibrationTotals: Hashable, Sendable {
   public struct Tally: Hashable, Sendable {
+    /// The number of rows outside their tolerance, without the known deviations.
     public var outside = 0
+    /// The number of rows that are outside their tolerance by the error that their file records.
+    public var knownDeviations: Int = 0
     public var rows = 0
     mutating func count(_ isOutside: Bool) {
       rows += 1
@@ -148,6 +151,7 @@ public struct CalibrationTotals: Hashable, Sendable {
       }
       for row in report.throughput {
         if let isOutside = row.isOutside { throughput.count(isOutside) }
+        if row.knownDeviation != nil { throughput.knownDeviations += 1 }
       }
       if let row = report.failover {
         failover.count(row.isDistinguishable)

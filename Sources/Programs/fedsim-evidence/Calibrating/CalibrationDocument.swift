@@ -89,7 +89,10 @@ enum CalibrationDocument {
   }
 
   private static func tally(_ tally: CalibrationTotals.Tally) -> JSONNode {
-    ["outside": .number(tally.outside), "rows": .number(tally.rows)]
+    [
+      "outside": .number(tally.outside), "rows": .number(tally.rows),
+      "knownDeviations": .number(tally.knownDeviations),
+    ]
   }
 
   /// A decimal as a number of the document.
