@@ -30,8 +30,8 @@ package struct Invocation: Sendable {
     usage: "<subcommand>",
     examples: [
       "fedsim run builtin:three-regions",
-      "fedsim compare builtin:region-outage-stretched builtin:region-outage-federated",
-      "fedsim sweep builtin:{stretched,federated}-three-regions --vary rtt=2ms..200ms",
+      "fedsim compare builtin:etcd-stretched builtin:etcd-federated",
+      "fedsim sweep builtin:etcd-{stretched,federated} --vary rtt=2ms..200ms",
       "fedsim trace builtin:federation",
     ])
 

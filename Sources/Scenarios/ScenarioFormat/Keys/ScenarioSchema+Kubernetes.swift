@@ -318,7 +318,7 @@ extension ScenarioSchema {
     "What the fault hits on the Kubernetes control-plane machine of `target`. For a manager, "
       + "\"leader\" means the active one. A `machine` that crashes loses power, and answers "
       + "nothing. `agent` stands for the hub's controllers, a member's agent or the GitOps "
-      + "controller, and also applies to the clusters of `groups`."
+      + "controller. It also applies to the clusters of `groups`, and can crash but not pause."
   )
 
   static let kindsOfKubernetesFault: [KeyTable<ScenarioFault>.Variant] = [

@@ -19,7 +19,8 @@ extension Templates {
   }
 
   private static let example: String = """
-    // A scenario that shows every key. Keys that conflict with this example appear in comments.
+    // This scenario describes every key. Keys that conflict with it appear only in comments.
+    // For an example with Kubernetes, run `fedsim new kubernetes`.
     // `fedsim explain <key>` gives the type, default and meaning of each key.
     {
       "$schema": "fedsim-scenario.schema.json",  // for completion in your editor

@@ -2,6 +2,12 @@ extension Templates {
   /// Scenarios of the gallery, from the folder `Gallery`, which links to their files.
   static let gallery: [Template] = [
     galleryTemplate(
+      "etcd-stretched", "One etcd cluster over three continents, of which Tokyo is cut off.",
+      PackageResources.etcd_stretched_json),
+    galleryTemplate(
+      "etcd-federated", "The same load and fault with a federated cluster in each region.",
+      PackageResources.etcd_federated_json),
+    galleryTemplate(
       "stretched-three-regions",
       "One cluster over three regions, to compare with federated-three-regions.",
       PackageResources.stretched_three_regions_json),

@@ -52,7 +52,7 @@ public enum Templates {
       name: "open-cluster-management", summary: "The same with Open Cluster Management.",
       fileExtension: "jsonc", text: openClusterManagement),
     Template(
-      name: "annotated", summary: "An example of every scenario key, with comments.",
+      name: "annotated", summary: "An etcd scenario whose comments describe every key.",
       fileExtension: "jsonc", text: annotated),
   ]
 
