@@ -41,7 +41,7 @@ extension SeedResult {
 
   /// Returns the value that a statistic would have if the unfinished work never ended, which is
   /// `Int64.max` if it has no bound. Returns nil if unfinished work cannot change it.
-  func worstCase(
+  package func worstCase(
     of metric: Metric, _ statistic: Statistic, filter: Labels, window: ExpectRule.Window?
   ) -> Int64? {
     // The next read of a stalled copy is staler than all before it.

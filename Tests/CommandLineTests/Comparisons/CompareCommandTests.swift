@@ -103,6 +103,35 @@ final class CompareCommandTests: XCTestCase {
     }
   }
 
+  func testARuleDoesNotPassBecauseTheRunEndsDuringAnOutage() throws {
+    func outcome(_ seconds: Int64, isOngoing: Bool) -> Outcome {
+      var outcome = Outcome.made("a", metric: .outage, values: [seconds * 1_000_000_000])
+      if isOngoing { outcome.runs[0].cutShort = outcome.runs[0].records }
+      return outcome
+    }
+    func exitCode(_ baseline: Outcome, _ other: Outcome) throws -> ExitCode {
+      ComparedRuns(outcomes: [baseline, other], rules: [try .read("outage worse 50%")]).exitCode
+    }
+    let (ended, ongoing) = (outcome(4, isOngoing: false), outcome(5, isOngoing: true))
+    XCTAssertEqual(try exitCode(ended, ongoing), .undecided)
+    XCTAssertEqual(try exitCode(ended, outcome(7, isOngoing: true)), .expectationFailed)
+    XCTAssertEqual(try exitCode(ongoing, ended), .done)
+    XCTAssertEqual(try exitCode(ongoing, ongoing), .done)
+  }
+
+  func testJUnitHasATestCaseForEachRuleOfFailOn() throws {
+    let outcomes = [
+      Outcome.made("a", metric: .elections, values: [2]),
+      Outcome.made("b", metric: .elections, values: [3]),
+    ]
+    let rules = ["raft.elections worse 5%", "raft.elections worse 90%", "outage worse 5%"]
+    let comparison = ComparedRuns(outcomes: outcomes, rules: try rules.map(FailOnRule.read))
+    let xml = comparison.evaluated.text(.junit)
+    XCTAssertTrue(xml.contains(#"name="fail-on" tests="3" failures="1" errors="1""#), xml)
+    XCTAssertTrue(xml.contains(#"<failure message="50.0% higher"/>"#), xml)
+    XCTAssertTrue(xml.contains(#"name="b: raft.elections worse 90%"/>"#), xml)
+  }
+
   func testEveryFormTellsTheExitCodeOfTheProcess() throws {
     let outcomes = ["a", "b"].map { Outcome.made($0, metric: .elections, values: [1]) }
     let undecided = [try FailOnRule.read("outage worse 5%")]

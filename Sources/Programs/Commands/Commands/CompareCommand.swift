@@ -236,7 +236,7 @@ struct CompareCommand: Subcommand {
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {
       comparison.rendered(as: format, options(isFile))
     }
-    let measured = EvaluatedOutcomes(comparison.outcomes, comparison.judgements)
+    let measured = comparison.evaluated
     try context.write(shared.exports, measured) { render($0, true) }
     try comparison.report.writePage(to: shared.pagePath, options(true))
     try context.publish(measured, render)

@@ -7,10 +7,16 @@ package struct EvaluatedOutcomes: Sendable {
   /// The outcome of each scenario; never empty.
   package let outcomes: [Outcome]
   package let judgements: [Judgement]
+  private let baselineChecks: [BaselineCheck]
 
-  package init(_ outcomes: [Outcome], _ judgements: [Judgement]) {
+  package init(
+    _ outcomes: [Outcome], _ judgements: [Judgement], baselineChecks: [BaselineCheck] = []
+  ) {
     (self.outcomes, self.judgements) = (outcomes, judgements)
+    self.baselineChecks = baselineChecks
   }
 
-  package func text(_ format: ToolFormat) -> String { format.text(outcomes, judgements) }
+  package func text(_ format: ToolFormat) -> String {
+    format.text(outcomes, judgements, baselineChecks: baselineChecks)
+  }
 }

@@ -39,6 +39,11 @@ struct ComparedRuns: Sendable {
 
   var report: ScenarioReport { ScenarioReport(outcomes, judgements, exitCode: exitCode) }
 
+  /// The outcomes with everything that decides the exit code, for the exports.
+  var evaluated: EvaluatedOutcomes {
+    EvaluatedOutcomes(outcomes, judgements, baselineChecks: findings.map(\.check))
+  }
+
   func rendered(as format: GlobalOptions.Format, _ options: ReportOptions) -> String {
     guard format == .text, !findings.isEmpty else { return report.document(format, options) }
     return ScenarioReport(outcomes, judgements, exitCode: .done).document(.text, options)
@@ -49,7 +54,8 @@ struct ComparedRuns: Sendable {
   private var findingsText: String {
     let failed = findings.count { $0.exitCode == .expectationFailed }
     let head =
-      "FAIL-ON  \(failed) of \(findings.count) \(findings.count == 1 ? "rule" : "rules") failed\n"
+      "FAIL-ON  \(failed) of \(findings.count) \(findings.count == 1 ? "rule" : "rules") failed, "
+      + "by the median of the seeds' changes\n"
     let ending = exitCode == .done ? "" : "Exit code \(exitCode.rawValue).\n"
     return "\n" + head + findings.map { "  \(terminalSafe($0.line))\n" }.joined() + ending
   }
@@ -65,16 +71,30 @@ extension ComparedRuns.Finding {
     switch result {
     case .holds: .expectationFailed
     case .doesNotHold: .done
-    case .noData: .undecided
+    case .noData, .cutShort: .undecided
     }
   }
 
   /// "FAIL  write.p99 worse 5%   federated: 12.5% higher".
   var line: String {
     switch result {
-    case .holds(let ratio): "FAIL  \(rule.text)   \(name): \(Self.change(ratio))"
-    case .doesNotHold(let ratio): "ok    \(rule.text)   \(name): \(Self.change(ratio))"
-    case .noData: "-     \(rule.text)   \(name): no seed has data in both scenarios"
+    case .holds: "FAIL  \(rule.text)   \(name): \(detail)"
+    case .doesNotHold: "ok    \(rule.text)   \(name): \(detail)"
+    case .noData, .cutShort: "OPEN  \(rule.text)   \(name): \(detail)"
+    }
+  }
+
+  /// The form of this finding that is exported as a test case.
+  var check: BaselineCheck {
+    let passes = exitCode == .undecided ? nil : exitCode == .done
+    return BaselineCheck(name: "\(name): \(rule.text)", passes: passes, detail: detail)
+  }
+
+  private var detail: String {
+    switch result {
+    case .holds(let ratio), .doesNotHold(let ratio): Self.change(ratio)
+    case .noData: "no seed has data in both scenarios"
+    case .cutShort: "still growing when the run ends"
     }
   }
 

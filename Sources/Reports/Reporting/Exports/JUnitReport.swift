@@ -1,7 +1,7 @@
 import FedsimResults
 import FedsimText
 
-/// Exports expectations as test cases in JUnit XML, which CI servers read.
+/// Exports expectations and `--fail-on` rules as test cases in JUnit XML, which CI servers read.
 enum JUnitReport {
   private struct TestCase {
     let name: String
@@ -11,10 +11,12 @@ enum JUnitReport {
     var text = ""
   }
 
-  static func text(_ outcomes: [Outcome], _ judgements: [Judgement], interruption: String?)
-    -> String
-  {
+  static func text(
+    _ outcomes: [Outcome], _ judgements: [Judgement], baselineChecks: [BaselineCheck],
+    interruption: String?
+  ) -> String {
     var suites = zip(outcomes, judgements).map { ($0.name, testCases($1)) }
+    if !baselineChecks.isEmpty { suites.append(("fail-on", baselineChecks.map(testCase(for:)))) }
     if let interruption {
       suites.append(
         ("fedsim", [TestCase(name: "all runs finish", element: "error", text: interruption)]))
@@ -45,6 +47,13 @@ enum JUnitReport {
       ? "<system-out>\(escaped(testCase.text))</system-out>"
       : "<\(element) message=\"\(escaped(testCase.text))\"/>"
     return "\(head)>\n      \(body)\n    </testcase>\n"
+  }
+
+  private static func testCase(for check: BaselineCheck) -> TestCase {
+    guard let passes = check.passes else {
+      return TestCase(name: check.name, element: "error", text: check.detail)
+    }
+    return TestCase(name: check.name, element: passes ? nil : "failure", text: check.detail)
   }
 
   /// Returns one test case for the safety invariants, and one for each expectation.

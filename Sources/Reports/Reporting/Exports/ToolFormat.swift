@@ -6,7 +6,7 @@ public enum ToolFormat: String, CaseIterable, Sendable {
   case ndjson
   /// OpenMetrics, for Prometheus.
   case openmetrics
-  /// JUnit XML for CI servers, with one test case for each expectation.
+  /// JUnit XML for CI servers, with one test case for each expectation and `--fail-on` rule.
   case junit
   /// HdrHistogram's percentiles of one metric, for its plotter.
   case hgrm
@@ -19,7 +19,9 @@ public enum ToolFormat: String, CaseIterable, Sendable {
   public static let severalRuns = allCases.filter { $0 != .hgrm }
 
   /// Returns the document for `outcomes`, which must not be empty, and their `judgements`.
-  public func text(_ outcomes: [Outcome], _ judgements: [Judgement]) -> String {
+  public func text(
+    _ outcomes: [Outcome], _ judgements: [Judgement], baselineChecks: [BaselineCheck] = []
+  ) -> String {
     let complete = outcomes.map(\.completeOrAll)
     // NDJSON and OpenMetrics report an interruption as the metric `run.unfinished`.
     let notice = ReportCaveats.interruptionNotice(of: outcomes)
@@ -27,7 +29,8 @@ public enum ToolFormat: String, CaseIterable, Sendable {
     return switch self {
     case .ndjson: NDJSON.text(complete)
     case .openmetrics: OpenMetrics.text(complete)
-    case .junit: JUnitReport.text(complete, judgements, interruption: notice)
+    case .junit:
+      JUnitReport.text(complete, judgements, baselineChecks: baselineChecks, interruption: notice)
     case .hgrm: HdrPercentileTable.text(complete[0]) + comment
     case .hlog: HistogramLog.text(complete) + comment
     case .perfetto: TraceEvents.text(complete, interruption: notice)
