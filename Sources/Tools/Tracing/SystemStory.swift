@@ -85,9 +85,9 @@ struct Arrivals {
     shown = all.indices.filter { [0, middle, all.count - 1].contains($0) }.map { all[$0] }
   }
 
-  /// The drawn clusters that get the change, each as in "eu-west-1 after 36 ms".
-  var reached: [String] {
-    shown.compactMap { own in
+  /// Returns the drawn clusters that get the change, each as in "eu-west-1 after 36 ms".
+  func reached(where isIncluded: (ClusterID) -> Bool = { _ in true }) -> [String] {
+    shown.filter { isIncluded($0.cluster) }.compactMap { own in
       own.lag.map { "\(plan.shortName(of: own.cluster)) after \($0.plainText)" }
     }
   }

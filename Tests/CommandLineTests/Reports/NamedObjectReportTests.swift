@@ -124,6 +124,36 @@ final class NamedObjectReportTests: XCTestCase {
     XCTAssertFalse(timeline.contains(#"ap-northeast-1 version "red" is visible"#), timeline)
   }
 
+  func testATraceNamesTheNewerVersionThatAClusterCommitsInstead() throws {
+    try LongRun.require()
+    let file = Repository.root.path + "/scenarios/objects/change-in-partition.json"
+    let trace = output("trace", file, "--object", "flags", "--set", "faults.0.for=44s")
+    assert(trace, has: "Instead of this version, ap-northeast-1 commits the deletion after")
+    XCTAssertFalse(output("trace", file, "--object", "flags").contains("Instead"))
+  }
+
+  func testATraceFindsEachRegionsWritesOfASharedObject() throws {
+    try LongRun.require()
+    try withFolder { folder in
+      let file = "\(folder)/shared.yaml"
+      try write(
+        """
+        duration: 10s
+        regions: [us-east-1, eu-west-1]
+        groups: [{ name: local, perRegion: 1 }]
+        federation: { strategy: peerWatch, conflicts: lastWriter }
+        load: [{ from: everywhere, operation: put, keys: { count: 1 }, arrivals: { poisson: 2/s } }]
+        """, to: file)
+      for region in ["us-east-1", "eu-west-1"] {
+        let trace = output("trace", file, "--object", "us-east-1/1", "--from", region)
+        assert(trace, has: "is committed in \(region)")
+      }
+      // Without `conflicts`, the other region's first object is another object.
+      try write(read(file).replacing(", conflicts: lastWriter", with: ""), to: file)
+      _ = output("trace", file, "--object", "us-east-1/1", "--from", "eu-west-1", exits: .badInput)
+    }
+  }
+
   func testTheLagOfAMissedDeletionIsBlamedOnTheMirror() {
     let text = output("run", Repository.root.path + "/scenarios/objects/missed-deletion.json")
     assert(text, has: "although the object was deleted at 30 s", "and so misses deletions")

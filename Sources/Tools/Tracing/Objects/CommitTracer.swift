@@ -105,8 +105,8 @@ final class CommitTracer {
     let blocked = focus?.waits.all.isEmpty == true ? routes.first { !$0.waits.all.isEmpty } : nil
     let ends = routes.compactMap { $0.stageTimes[.complete] }
     report.conclusion = [
-      arrivals.reached.isEmpty
-        ? nil : "\(tool) applies a commit of \(commit.deployment) in \(arrivals.reached.listed).",
+      arrivals.reached().isEmpty
+        ? nil : "\(tool) applies a commit of \(commit.deployment) in \(arrivals.reached().listed).",
       arrivals.missing.map { "The commit has not reached \($0) when the run ends." },
       blocked.flatMap { delay(of: $0, since: commit.time, story) },
       focus.flatMap { delay(of: $0, since: commit.time, story) },

@@ -29,11 +29,12 @@ extension CopyTracer {
     }
     let defeat = defeat(plan)
     let verb = defeat == nil ? "is synchronized to" : "arrives in"
-    let reached =
-      arrivals.reached.isEmpty ? nil : "From then, it \(verb) \(arrivals.reached.listed)."
+    let copies = arrivals.reached { routes[$0.number].successor == nil }
+    let reached = copies.isEmpty ? nil : "From then, it \(verb) \(copies.listed)."
     let focus = arrivals.shown.first { $0.cluster.number == query.group } ?? arrivals.shown.last
     report.conclusion = [
       opening ?? "The hub places \(run.title(of: key)) in another cluster.", reached, defeat,
+      replacement(among: arrivals, plan),
       arrivals.missing.map { "It has not reached \($0) when the run ends." },
       focus.flatMap { delay(to: $0.cluster, story) ?? parts(to: $0.cluster, plan) },
     ].compactMap(\.self)
@@ -54,6 +55,15 @@ extension CopyTracer {
     }
     let reason = main.isConflict ? ", which was written concurrently" : ""
     return "In \(names.brieflyListed), it \(main.text)\(reason)."
+  }
+
+  /// Returns the sentence on the clusters that commit a newer version instead; nil if none does.
+  private func replacement(among arrivals: Arrivals, _ plan: Plan) -> String? {
+    let parts = arrivals.shown.compactMap { cluster, lag -> String? in
+      guard let lag, let successor = routes[cluster.number].successor else { return nil }
+      return "\(plan.shortName(of: cluster)) commits \(successor) after \(lag.plainText)"
+    }
+    return parts.isEmpty ? nil : "Instead of this version, \(parts.listed)."
   }
 
   /// Returns the clusters through which the version gets to `cluster`, which is the last of them.
@@ -145,9 +155,7 @@ extension CopyTracer {
       let step = Diagram.Step(.conflict, defeat.text, here, since: start, at: copy.committed)
       return steps + [defeat.isConflict ? step.asAwaited.asHarm : step.asAwaited]
     }
-    let noun =
-      copy.version > version
-      ? "the newer version \(copy.version)" : write?.isDeletion == true ? "deletion" : "copy"
+    let noun = route.successor ?? (write?.isDeletion == true ? "deletion" : "copy")
     return steps + [
       .init(.copy, "\(noun) is committed", here, since: start, at: copy.committed).asAwaited
     ]

@@ -26,6 +26,8 @@ final class CopyTracer {
     /// The first message that arrives with the version, and the latest that repeats it.
     var transfers: [Transfer] = []
     var copy: (version: Int, proposed: SimTime, committed: SimTime)?
+    /// The name of a newer version that the cluster has committed in its place; nil if none.
+    var successor: String?
     /// Why the cluster does not show the version that it has got; nil if it does.
     var defeat: VersionBook.Defeat?
     var waits: SampledWaits<LagCause> = SampledWaits()
@@ -120,6 +122,10 @@ final class CopyTracer {
       routes[cluster.number].copy = (number, proposed, now)
       routes[cluster.number].isExpected = true
       routes[cluster.number].defeat = book.defeat(of: own, in: cluster, at: now)
+      // Versions with the same label count as the same.
+      if number > version, own?.text != versionText, routes[cluster.number].defeat == nil {
+        routes[cluster.number].successor = own?.text
+      }
     case .converged: hasConverged = now > dueAt
     default: break
     }

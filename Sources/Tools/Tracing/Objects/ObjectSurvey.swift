@@ -57,8 +57,11 @@ final class ObjectSurvey {
     guard case .system(.replicated(let sample, let dueAt)) = event else { return }
     let (service, receiver) = (run.service(of: sample.key), Int(sample.replica.index))
     let source = ClusterID(Int(sample.source.index))
+    // Under `conflicts`, each cluster writes the object under a key of its own.
+    let choosesWriter = query.region != nil && run.engine.plan.federation?.conflicts != nil
+    let wanted = named.map { choosesWriter ? run.engine.keys.key($0, writtenIn: source) : $0 }
     guard service != nil || run.engine.keys.writerRegion(of: sample.key) != nil,
-      named.map({ $0 == sample.key || service != nil && run.service(of: $0) == service }) ?? true,
+      wanted.map({ $0 == sample.key || service != nil && run.service(of: $0) == service }) ?? true,
       query.region.map({ $0 == run.engine.region(of: source) }) ?? true,
       query.group ?? receiver == receiver, dueAt >= query.time ?? .zero
     else { return }

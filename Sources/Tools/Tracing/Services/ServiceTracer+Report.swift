@@ -37,7 +37,7 @@ extension ServiceTracer {
     let focus = found.shown.first { $0.cluster.number == query.group } ?? found.shown.last
     let sentences: [String?] = [
       opening + (change.isOfWholeCluster && change.isLoss ? ", which cannot publish that." : "."),
-      found.reached.isEmpty ? nil : "That is discovered in \(found.reached.listed).",
+      found.reached().isEmpty ? nil : "That is discovered in \(found.reached().listed).",
       found.missing.map { "Lookups in \($0) still give the old answer when \(ending)." },
       concerned.isEmpty ? "That changes no lookup in another cluster." : nil,
       focus.flatMap { cause(in: $0.cluster, story) }, cacheSentence(story),
