@@ -39,7 +39,9 @@ struct ScenarioPage {
     }
     guard report.isComparison else { return cover }
     (cover.title, cover.subtitle) = (comparisonTitle, "")
-    cover.legend = zip(outcomes.shortNames, outcomes).map { BadgedName($0, detail: $1.pageTitle) }
+    cover.legend = zip(outcomes.shortNames, outcomes).map { name, outcome in
+      BadgedName(name, detail: outcome.pageTitle == name ? "" : outcome.pageTitle)
+    }
     return cover
   }
 

@@ -131,11 +131,13 @@ package struct ScorecardTable {
       }
       let (figures, best) = (cards.map { $0[row] }, best(in: row))
       let texts = row.texts(ofFigures: figures, as: isCompact ? .compactCell : .cell)
+      // A design without copies has no lag to simulate.
+      let missing = row.isLag ? "-" : "not simulated"
       table.rows.append(
         [Span(" " + title(of: row))]
           + figures.indices.map {
             figures[$0] == nil
-              ? Span("not simulated", .faint)
+              ? Span(missing, .faint)
               : Span(
                 texts[$0], best.contains($0) ? .best : harms[$0].contains(row) ? .harm : .plain)
           })
