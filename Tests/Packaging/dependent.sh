@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Builds and tests a package that depends on this checkout through a git URL. Its targets have the
 # names that fedsim's targets would have without their prefix. It runs the README's test. With
-# --scenarios, it also runs the guide's tests of ScenarioTesting, which builds the simulator again.
+# --scenarios, it also runs the guide's and the tutorial's tests of ScenarioTesting, which builds the
+# simulator again.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
-unset FEDSIM_WARNINGS_AS_ERRORS
+unset FEDSIM_WARNINGS_AS_ERRORS FEDSIM_RUNS FEDSIM_SEED
 case "$#:${1-}" in
   0:) products='"ConsensusTesting", "ClusterTesting"' ;;
   1:--scenarios) products='"ConsensusTesting", "ClusterTesting", "ScenarioTesting"' ;;
@@ -23,7 +24,7 @@ git=(git -C "$folder/fedsim" -c user.name=test -c user.email=test@example.com)
 
 cd "$folder/user"
 names=(RaftCore JSON Text Containers Commands Statistics SimKernel TestSupport)
-mkdir -p Tests/RaftCoreTests Sources/bench
+mkdir -p Tests/RaftCoreTests Tests/MyTests Sources/bench
 echo 'print("bench")' >Sources/bench/main.swift
 for name in "${names[@]}"; do
   mkdir "Sources/$name"
@@ -46,15 +47,19 @@ final class DependentTests: XCTestCase {
 }
 END
 
-# Prints the Swift block number $2 of the page $1.
+# Prints the block number $2 of the page $1, among those in the language $3 or else in Swift.
 example() {
-  awk -v wanted="$2" '/^```/ { inside = $0 == "```swift" && ++count == wanted; next } inside' \
-    "$root/$1"
+  awk -v wanted="$2" -v fence="\`\`\`${3-swift}" \
+    '/^```/ { inside = $0 == fence && ++count == wanted; next } inside' "$root/$1"
 }
-example README.md 1 >Tests/RaftCoreTests/EtcdTests.swift
+# Seeds follow from a test's module and file, so these have the names that the manual uses.
+example README.md 1 >Tests/MyTests/EtcdTests.swift
+tutorial=Sources/Documentation/tutorial.md
 
 if [ $# = 1 ]; then
   cp -R "$root/scenarios" .
+  example $tutorial 1 >Tests/MyTests/FlagsTests.swift
+  example $tutorial 3 yaml >flags.yaml
   files=$(example Sources/Testing/Guide/libraries.md 2)
   property=$(example Sources/Testing/Guide/libraries.md 3)
   cat >Tests/RaftCoreTests/ScenarioTests.swift <<END
@@ -89,15 +94,14 @@ cat >Package.swift <<END
 import PackageDescription
 
 let names = [$list]
+let products: [Target.Dependency] = [$products].map { .product(name: \$0, package: "fedsim") }
 let package = Package(
   name: "user", platforms: [.macOS(.v15)],
   dependencies: [.package(url: "file://$folder/fedsim", from: "1.0.0")],
   targets: names.map { .target(name: \$0) } + [
     .executableTarget(name: "bench"),
-    .testTarget(
-      name: "RaftCoreTests",
-      dependencies: names.map { .target(name: \$0) }
-        + [$products].map { .product(name: \$0, package: "fedsim") }),
+    .testTarget(name: "RaftCoreTests", dependencies: names.map { .target(name: \$0) } + products),
+    .testTarget(name: "MyTests", dependencies: products),
   ])
 END
 
@@ -106,12 +110,24 @@ fail() { tail -n 40 log >&2 && exit 1; }
 # Runs the tests that match $1, whose output must contain $2.
 check() { swift test --skip-build --filter "$1" >log 2>&1 && grep -q "$2" log || fail; }
 
+# Checks that the log has the last output that the page $1 quotes. Three dots stand for any text.
+check_quotation() {
+  local line
+  while IFS= read -r line; do
+    [[ $(<log) == *${line//.../*}* ]] || { echo "$1 quotes: $line" >>log && fail; }
+  done < <(example "$1" "$(grep -c '^```text' "$root/$1")" text)
+}
+
 # A plain `swift test` would also build fedsim's programs, which takes minutes.
 swift build --product userPackageTests >log 2>&1 || fail
 check DependentTests 'Executed 1 test, with 0 f'
-FEDSIM_RUNS=${FEDSIM_RUNS:-1} check EtcdTests 'Executed 1 test, with 0 f'
+check EtcdTests 'Executed 1 test, with 0 f'
+check_quotation README.md
 if [ $# = 1 ]; then
   check 'ScenarioTests|ScenarioSuite' 'Executed 2 tests, with 0 f'
   grep -q 'with 2 tests .*passed' log || fail
+  # The tutorial's property is false on purpose.
+  if swift test --skip-build --filter FlagsTests >log 2>&1; then fail; fi
+  check_quotation $tutorial
 fi
 echo "A package that depends on fedsim builds and passes its tests."

@@ -129,6 +129,6 @@ final class PageTests: XCTestCase {
   /// Returns the link anchor of a Markdown heading.
   private static func anchor(_ heading: Substring) -> String {
     let title = heading.drop { $0 == "#" || $0 == " " }.lowercased()
-    return String(title.compactMap { $0 == " " ? "-" : $0.isLetter || $0.isNumber ? $0 : nil })
+    return title.replacing(" ", with: "-").filter { $0 == "-" || $0.isLetter || $0.isNumber }
   }
 }

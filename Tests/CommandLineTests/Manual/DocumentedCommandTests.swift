@@ -90,6 +90,9 @@ final class DocumentedCommandTests: XCTestCase {
         XCTAssertTrue(
           (stated.map { $0...$0 } ?? statuses).contains(status),
           "\(source): `\(command)` exits with \(status)\n\(output)")
+        if ["README.md", "Sources/Documentation/tutorial.md"].contains(source) {
+          XCTAssertFalse(output.contains("warning:"), "\(source): `\(command)` warns\n\(output)")
+        }
         guard let quoted = example.output else { continue }
         let current = Quotation(quoted).text(following: output)
         guard Pinned.isUpdating else {
@@ -115,7 +118,7 @@ final class DocumentedCommandTests: XCTestCase {
   /// file has the same result on every page, so it runs once.
   private func run(_ command: String, in folder: String) throws -> (status: Int32, output: String) {
     if let known = results[command] { return known }
-    let result = try Programs.release().run(command, in: folder)
+    let result = try Programs.release().run(withTerminalGlyphs(command), in: folder)
     let readsGallery = command.contains(/^fedsim \w+ (builtin:|scenarios\/)/)
     if readsGallery, !command.contains(/\s(-o|>|--(keep|save|html|export))/) {
       results[command] = result

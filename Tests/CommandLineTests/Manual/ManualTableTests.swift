@@ -110,6 +110,10 @@ final class ManualTableTests: XCTestCase {
             try settings(
               of: SimulationConfiguration(), in: "ConsensusTesting/SimulationConfiguration")
               + settings(of: ClientLoad(), in: "HostileWorld/Plan/ClientLoad", prefix: "load.")),
+        "## Time limits\n\n"
+          + table(
+            ["`SteadyStateLimits`", "Default", "Meaning"],
+            try settings(of: SteadyStateLimits(), in: "Invariants/Timely/SteadyStateLimits")),
         "## Faults\n\nThe [reference](reference.md#faults) says what some of them need.\n\n"
           + table(["`FaultKind`", "Default", "Effect"], faults),
       ])

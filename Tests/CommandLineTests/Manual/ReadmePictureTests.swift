@@ -1,3 +1,4 @@
+import FedsimScenarioFormat
 import FedsimTestSupport
 import Foundation
 import XCTest
@@ -28,6 +29,15 @@ final class ReadmePictureTests: XCTestCase {
     let picture = try draw("$ \(command)\n" + result.output)
     if Pinned.isUpdating { try Pinned.write(picture, to: Self.path) }
     XCTAssertEqual(try Repository.text(of: Self.path), picture, "Run .ci/update.")
+  }
+
+  /// An installed program has no checkout, so it needs templates to draw the same picture.
+  func testTheScenariosOfThePictureAreTemplates() throws {
+    let files = try Repository.text(of: "README.md").matches(of: /scenarios\/([a-z-]+)\.json/)
+    XCTAssertEqual(files.count, 2)
+    for file in files {
+      XCTAssertEqual(Templates.named(String(file.1))?.text, try Repository.text(of: String(file.0)))
+    }
   }
 
   /// The picture has a terminal's dark background, so that it is legible on any page.

@@ -30,10 +30,6 @@ final class GuideCoverageTests: XCTestCase {
     }
   }
 
-  private func properties(of value: Any) -> [String] {
-    Mirror(reflecting: value).children.compactMap(\.label)
-  }
-
   func testEveryNoteIsNamedWithItsArguments() throws {
     // A note that was renamed is a static function that returns the case with the old name.
     let renamings = try Repository.text(
@@ -47,8 +43,7 @@ final class GuideCoverageTests: XCTestCase {
       in: "Notes", atLeast: 39)
   }
 
-  func testEveryTimeLimitAndCommandIsNamed() throws {
-    try expect(properties(of: SteadyStateLimits()), in: "Time limits", atLeast: 7)
+  func testEveryCommandIsNamed() throws {
     try expect(CommandChoice.Effect.allCases.map(\.rawValue), in: "Operator commands", atLeast: 12)
   }
 

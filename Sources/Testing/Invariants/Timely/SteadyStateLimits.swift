@@ -5,7 +5,8 @@ import FedsimSimKernel
 public struct SteadyStateLimits: Hashable, Sendable {
   /// The minimum time for which the session of an idle client must stay valid.
   public var sessionLifetime: SimDuration?
-  /// The maximum latency of a get, put or compare-and-swap.
+  /// The maximum latency of a get, put or compare-and-swap. A request that its client gives up
+  /// sooner is not judged.
   public var requestLatency: SimDuration?
   /// The maximum time for a follower to receive an entry that its leader has.
   public var replicationLag: SimDuration?
