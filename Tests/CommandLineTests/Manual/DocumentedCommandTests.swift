@@ -110,8 +110,11 @@ final class DocumentedCommandTests: XCTestCase {
   private func isSlow(_ command: String) -> Bool {
     let plansKubernetes = command.contains(/fedsim plan .*(--nodes|today\.yaml)|fedsim run plan\//)
     let validates = command.contains(/fedsim (calibrate|validate-federation)/)
-    let comparesDesigns = command.contains(/fedsim compare \S*(same-outage|designs|region-lost)/)
-    return plansKubernetes || validates || comparesDesigns
+    let comparesDesigns = command.contains(
+      /fedsim compare \S*(same-outage|designs|region-lost|meshes)/)
+    // The README runs the sweep of the help pages with fewer seeds.
+    let sweepsWidely = command.contains(/fedsim sweep (builtin:etcd-\{|scenarios\/kubernetes)/)
+    return plansKubernetes || validates || comparesDesigns || sweepsWidely
   }
 
   /// Runs `command` with the release build. A command that reads only the gallery and writes no

@@ -45,7 +45,7 @@ final class ValidationPageTests: XCTestCase {
       let result = try Programs.release().run("fedsim validate-federation \(options)")
       XCTAssertEqual(result.status, 0, String(result.output.prefix(20_000)))
       let count = try XCTUnwrap(result.output.firstMatch(of: /\d+ of \d+ figures/)).output
-      try checkPage(quotes: count, at: Regex(#"\d+ of \d+ figures(?= are as expected)"#))
+      try checkPage(quotes: count, at: Regex(#"\d+ of \d+ figures(?=\sare\sas\sexpected)"#))
     }
   }
 

@@ -26,10 +26,11 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAManagedDatabaseGetsTwoClustersAndAPromotionThatMayBeAsLateAsItSays() throws {
+    try LongRun.requireFull()
     try withFolder { folder in
       let request =
         "--users us-east-2,us-west-2 --nodes 6 --control-plane managed --database managed --rto 5m "
-        + "--rpo 1m --seeds 1" + (LongRun.isSample ? " --outage 6m --rate 4" : "")
+        + "--rpo 1m --seeds 1"
       let verdict = try answer(request, in: folder)
       for words in ["Federate: ", "within the RTO of 5 min", "up to 1 s of writes", "split brain"] {
         XCTAssertTrue(verdict.contains(words), verdict)
@@ -47,11 +48,11 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAPromotionOrARoutingThatWouldMeetTheRTOIsNamed() throws {
+    try LongRun.requireFull()
     try withFolder { folder in
       let small = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
-      let smaller = LongRun.isSample ? "--nodes 3 --rate 2 --control-plane managed" : ""
       let late = try answer(
-        "\(small) \(smaller) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
+        "\(small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
       XCTAssertTrue(late.contains("flux would pass with a promotion within 90 s"), late)
       let routed = try PrintedPlan("\(small) --survive zone --rto 40s", in: folder)
       XCTAssertEqual(routed.winner, "one-region")
@@ -111,12 +112,12 @@ final class KubernetesPlanTests: XCTestCase {
           all.first { $0["name"] as? String == name }?["usdPerMonth"] as? Double, cost, name)
       }
       XCTAssertEqual(all[0]["name"] as? String, "flux")
+      // In CI's sample, `QuickPlanTests` finishes the designs of a smaller plan.
+      guard !LongRun.isSample else { return }
       XCTAssertEqual(try PrintedPlan("\(request) --rto 4h", in: folder).winner, "standby")
       let zoned = try answer("\(request) --survive zone --budget 700", in: folder)
       XCTAssertTrue(
         zoned.contains("one-region passes if you raise --budget from 700 to 910"), zoned)
-      // In CI's sample, `QuickPlanTests` finishes the designs of a smaller plan.
-      guard !LongRun.isSample else { return }
       let refusal = try answer("\(request) --budget 700", in: folder)
       XCTAssertTrue(
         refusal.contains("standby passes if you raise --budget from 700 to 920"), refusal)

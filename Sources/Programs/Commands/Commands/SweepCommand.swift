@@ -41,7 +41,7 @@ struct SweepCommand: Subcommand {
       SimulationOptions.html.spec, SimulationOptions.jobs.spec,
     ] + KeepOptions.specs,
     examples: [
-      "fedsim sweep builtin:{stretched,federated}-three-regions --vary rtt=20ms,200ms",
+      "fedsim sweep builtin:etcd-{stretched,federated} --vary rtt=20ms,200ms",
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
       "fedsim sweep --members us-east-1,us-east-2,us-west-2 --vary rtt=1ms,50ms",
     ])
