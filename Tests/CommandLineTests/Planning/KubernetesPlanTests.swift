@@ -63,6 +63,7 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAVerdictNamesWhatItReliesOnAndWhatADatabaseLacks() throws {
+    try LongRun.requireFull()
     try withFolder { folder in
       let small = "--survive zone --rto 3m --seeds 1 --outage 4m"
       let zoned = try answer("--users eu-west-1 --nodes 3 \(small)", in: folder)

@@ -7,6 +7,7 @@ final class ReleaseBuildTests: XCTestCase {
   /// Counts of instructions repeat, unlike times. The difference between two lengths of a run
   /// leaves out its setup and its report.
   func testAnEventTakesABoundedNumberOfInstructions() throws {
+    try LongRun.requireFull()
     let (programs, _) = try (Programs.release(), ExternalTool("valgrind"))
     func counts(_ scenario: String, seconds: Int) throws -> (instructions: Int, events: Int) {
       let output = try programs.run(
@@ -18,7 +19,7 @@ final class ReleaseBuildTests: XCTestCase {
       return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
     }
     let limits = [("stretched-three-regions", 3_800), ("federated-three-regions", 4_200)]
-    for (scenario, limit) in limits.suffix(LongRun.choose(quick: 1, sample: 1, long: .max)) {
+    for (scenario, limit) in limits {
       let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
       XCTAssertLessThan(
         (long.instructions - short.instructions) / (long.events - short.events), limit, scenario)

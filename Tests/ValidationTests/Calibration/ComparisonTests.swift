@@ -73,7 +73,7 @@ final class ComparisonTests: XCTestCase {
   }
 
   func testARolloutIsComparedWithTheMedianOfItsUnmarkedTrials() throws {
-    try LongRun.require()
+    try LongRun.requireFull()
     let trials: [(Double, String)] = [
       (100, #""alone": true,"#), (200, ""), (900, ""), (5_000, #""cpu_limited": true,"#),
     ]
@@ -145,7 +145,7 @@ final class ComparisonTests: XCTestCase {
 
   /// A transfer from `near` takes one poll, and a transfer from either far member takes several.
   func testALeaderTransferDoesNotDependOnTheMeasuredTime() throws {
-    try LongRun.require()
+    try LongRun.requireFull()
     func simulated(_ keys: String) throws -> Double {
       let text = """
         { "members": ["x", "near", "far", "other"], "leader": "x", "data_dir": "tmpfs",

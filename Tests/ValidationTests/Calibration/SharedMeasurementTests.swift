@@ -9,6 +9,7 @@ import XCTest
 /// A real cluster's measurements, where the external data are at hand.
 final class SharedMeasurementTests: XCTestCase {
   func testThreeRegionsAreNear() throws {
+    try LongRun.requireFull()
     let file = try SharedFolder.item(at: "ground-truth/c-three-regions-tmpfs.json")
     var measurement = try read(file)
     // Throughput rows take long without optimization.
