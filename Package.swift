@@ -46,6 +46,9 @@ enum Build {
   case standard
   /// Optimized, for code of the programs that runs for each event or each byte of a large input.
   case optimized
+  /// Optimized in a debug build too, for the small targets with which tests read the results of the
+  /// release build. Reading a result would otherwise take longer than simulating it.
+  case alwaysOptimized
   /// Without optimization, for code that runs once per command, such as reading files and writing
   /// reports. Optimizing it would take most of the first build and gain nothing.
   case unoptimized
@@ -56,8 +59,10 @@ enum Build {
   guard build != .standard else { return settings }
   var releaseOptions = frontendOptions.flatMap { ["-Xfrontend", $0] }
   if build == .unoptimized { releaseOptions.append("-Onone") }
+  var ownDebugOptions = isSet("FEDSIM_INCREMENTAL") ? [] : debugOptions
+  if build == .alwaysOptimized { ownDebugOptions.append("-O") }
   return settings + [
-    .unsafeFlags(isSet("FEDSIM_INCREMENTAL") ? [] : debugOptions, .when(configuration: .debug)),
+    .unsafeFlags(ownDebugOptions, .when(configuration: .debug)),
     .unsafeFlags(releaseOptions, .when(configuration: .release)),
   ]
 }
@@ -120,7 +125,7 @@ let package = Package(
     // The catalog of invariants, with their codes and descriptions.
     library("InvariantCatalogue", on: "Kernel", .standard),
     // Histograms and confidence intervals.
-    library("Statistics", on: "Kernel"),
+    library("Statistics", on: "Kernel", .alwaysOptimized),
 
     // Raft as in etcd-io/raft, as a value without I/O.
     library("RaftCore", on: "Etcd", needs: ["Containers"]),
@@ -148,7 +153,7 @@ let package = Package(
     library("Text", on: "Formats", .standard),
     // A JSON parser that reports source positions, a writer, and the field tables from which a
     // file's encoder, decoder and schema derive.
-    library("JSON", on: "Formats", .unoptimized, needs: ["Containers", "Text"]),
+    library("JSON", on: "Formats", .alwaysOptimized, needs: ["Containers", "Text"]),
     // The lines and fields of a CSV file.
     library("CSV", on: "Formats", needs: ["Containers"]),
     // A YAML parser that builds the same tree; `import` also reads large or truncated JSON with it.
@@ -363,6 +368,7 @@ let package = Package(
     tests("ClusterTestingTests", needs: ["ClusterTesting", "TestSupport"]),
     tests("ConsensusProperties", needs: ["ClusterTesting", "TestSupport"], asUser: true),
     tests("ScenarioTestingTests", needs: ["ScenarioTesting", "TestSupport"], asUser: true),
+    tests("ReleasedLibraryTests", needs: ["ClusterTesting", "ScenarioTesting"], asUser: true),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),
     tests("ScenarioFormatTests", needs: ["ScenarioFormat", "TestSupport"], exclude: ["Fixtures"]),
     tests("ClusterImportTests", needs: ["ClusterImport", "TestSupport", "SimulationSupport"]),

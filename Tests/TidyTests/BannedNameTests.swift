@@ -104,7 +104,9 @@ final class BannedNameTests: XCTestCase {
 
   /// A new toolchain may rename a private option, so each option needs a reason to be listed here.
   func testTheManifestPassesOnlyKnownOptions() throws {
-    let documented = ["-Onone", "-static-stdlib", "-whole-module-optimization", "-num-threads"]
+    let documented = [
+      "-O", "-Onone", "-static-stdlib", "-whole-module-optimization", "-num-threads",
+    ]
     // Only the compiler versions that the manifest names get these. The first withdraws SwiftPM's
     // own `-enable-batch-mode`, which would cause a warning for each whole module.
     let pinned = [

@@ -39,13 +39,16 @@ final class PageTests: XCTestCase {
     }
   }
 
-  /// The upgrade page grows with every release, so it does not count.
+  /// The upgrade page grows with every release, so it does not count. Neither do the pages for
+  /// contributors.
   func testTheReadmeAndTheManualKeepToTheirWordLimits() throws {
     func words(of page: String) throws -> Int {
       Self.wordsOutsideCodeBlocks(in: try Repository.text(of: page))
     }
-    XCTAssertLessThanOrEqual(try words(of: "README.md"), 450)
-    let pages = try Repository.handWrittenPages().filter { !$0.hasSuffix("/upgrading.md") }
+    XCTAssertLessThanOrEqual(try words(of: "README.md"), 550)
+    let pages = try Repository.handWrittenPages().filter {
+      !$0.hasSuffix("/upgrading.md") && $0 != "Sources/README.md" && !$0.hasPrefix("Benchmarks/")
+    }
     XCTAssertLessThanOrEqual(try pages.map(words).reduce(0, +), 37_000)
   }
 

@@ -14,7 +14,8 @@ final class SizeTests: XCTestCase {
     var (long, sizes): ([String: Int], [String: Int]) = ([:], [:])
     for file in try files() {
       let lines = file.lines()
-      sizes[file.path] = lines.count - 1
+      // The manifest is one table, which cannot be split.
+      if file.path != "Package.swift" { sizes[file.path] = lines.count - 1 }
       let count = lines.count { $0.count > 100 && $0.text.count > 100 }
       if count > 0 { long[file.path] = count }
       XCTAssertEqual(lines.last, [], "\(file.path) must end with a line")
