@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimTestSupport
+import Foundation
 import XCTest
 
 extension Plan {
@@ -15,8 +16,14 @@ extension Plan {
     guard Programs.hasRelease else {
       return outcome(of: [try Experiment(plan: self).run(seed: seed)])
     }
-    let arguments = ["run", "-", "--seeds", "\(seed)..\(seed)", "--format", "json"]
-    let saved = try ResultFile.decode(Programs.release().output(of: arguments, input: document))
+    // Unlike a report in JSON, a kept run needs no scorecard, causes or verdict.
+    let folder = FileManager.default.temporaryDirectory.appending(path: "fedsim-\(UUID())")
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let arguments = ["run", "-", "--seeds", "\(seed)..\(seed)", "--keep", folder.path, "-q"]
+    _ = try Programs.release().output(of: arguments, input: document)
+    let files = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+    let kept = try XCTUnwrap(files.first { $0.hasSuffix(".result.json") })
+    let saved = try ResultFile.decode(Array(Data(contentsOf: folder.appending(path: kept))))
     XCTAssertEqual(saved.scenarioDigest, scenarioDigest, "The release build ran another scenario.")
     return outcome(of: saved.runs)
   }

@@ -54,11 +54,7 @@ extension JSONNode {
 
   /// The value under `key`, if this is an object that has it. O(keys).
   package subscript(key: String) -> JSONNode? {
-    // This target is not optimized, and a plain loop is several times faster than `first`.
-    guard let members else { return nil }
-    var index = 0
-    while index < members.count, members[index].key != key { index += 1 }
-    return index < members.count ? members[index].value : nil
+    members?.first { $0.key == key }?.value
   }
 
   /// The kind of the value, for messages: "a number".

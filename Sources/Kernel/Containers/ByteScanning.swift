@@ -1,17 +1,19 @@
-// Loops over bytes for parsers in targets that are not optimized.
+// Loops over bytes for parsers. The JSON parser inlines those that it calls for each token.
 
 extension [UInt8] {
   /// Returns the offset of the first byte from `start` on that is not white space in JSON.
-  package func endOfSpace(from start: Int) -> Int {
+  @inlinable package func endOfSpace(from start: Int) -> Int {
     end(from: start) { $0 == 0x20 || $0 == 0x0A || $0 == 0x09 || $0 == 0x0D }
   }
 
   /// Returns the offset of the first byte from `start` on that is not a decimal digit.
-  package func endOfDigits(from start: Int) -> Int { end(from: start) { $0 &- 0x30 < 10 } }
+  @inlinable package func endOfDigits(from start: Int) -> Int {
+    end(from: start) { $0 &- 0x30 < 10 }
+  }
 
   /// Returns the offset of the first byte from `start` on that is a quote, a backslash, a control
   /// character or not ASCII.
-  package func endOfPlainText(from start: Int) -> Int {
+  @inlinable package func endOfPlainText(from start: Int) -> Int {
     end(from: start) { $0 >= 0x20 && $0 < 0x80 && $0 != 0x22 && $0 != 0x27 && $0 != 0x5C }
   }
 
@@ -44,11 +46,11 @@ extension [UInt8] {
   }
 
   /// Returns the bytes from `start` up to `end`, decoded as UTF-8.
-  package func text(from start: Int, to end: Int) -> String {
+  @inlinable package func text(from start: Int, to end: Int) -> String {
     String(decoding: self[start..<end], as: UTF8.self)
   }
 
-  @inline(__always) private func end(from start: Int, while isPart: (UInt8) -> Bool) -> Int {
+  @inlinable func end(from start: Int, while isPart: (UInt8) -> Bool) -> Int {
     var offset = start
     while offset < count, isPart(self[offset]) { offset += 1 }
     return offset
