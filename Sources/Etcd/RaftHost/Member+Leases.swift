@@ -27,7 +27,9 @@ extension Member {
     _ effect: Store.Effect, keys: Int, at now: SimTime, output: inout MemberOutput
   ) {
     lessor.note(effect, leases: store.leases, now: now.nanoseconds)
-    if case .revoked(let lease) = effect {
+    if case .granted(let lease) = effect, let ttl = store.leases[lease]?.ttl {
+      output.granted.append((lease, ttl, appliedIndex))
+    } else if case .revoked(let lease) = effect {
       output.revoked.append((lease, keys, appliedIndex))
     }
     output.leasesChanged = true

@@ -74,6 +74,8 @@ public struct MemberOutput: Sendable {
   public var apply: SimDuration?
   /// Entries applied, in order: (index, digest, mutation bytes present).
   public var applied: [AppliedEntry] = []
+  /// The leases whose grant the member applied, with the TTL in seconds and the entry's index.
+  public var granted: [(lease: KeyLeaseID, ttl: Int64, index: LogIndex)] = []
   /// Leases that it applied the end of, with how many keys went with each and the entry's index.
   public var revoked: [(lease: KeyLeaseID, keys: Int, index: LogIndex)] = []
   /// Leases whose revocation Raft dropped; the lessor names them again.
@@ -111,7 +113,10 @@ public struct MemberOutput: Sendable {
     roleChanges.empty()
     appends.empty()
     applied.empty()
-    revoked.empty()
+    if leasesChanged {
+      granted.empty()
+      revoked.empty()
+    }
     unrevoked.empty()
     leasesChanged = false
     hasWatchNews = false

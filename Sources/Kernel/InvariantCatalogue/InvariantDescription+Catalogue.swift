@@ -199,7 +199,8 @@ extension InvariantDescription {
     descriptions(
       "federation.complete", title: "Complete placement",
       "After writes and faults have ended, each object is placed on as many member clusters as its "
-        + "placement policy requires.",
+        + "placement policy requires. Members that fail the hub's health check without a fault, "
+        + "as under clock skew, may be left out.",
       variants: (
         "K2",
         "After writes and faults have ended, each object is placed on the required number of "

@@ -218,7 +218,7 @@ extension FederationState {
       .judged(let peer, .bad) where setup.authority == nil:
       impact.recordDetection(of: peer, by: cluster, engine)
     case .judged(let member, let verdict) where setup.authority != nil:
-      checker.recordHubInputChange(at: engine.now)
+      checker.recordVerdict(verdict, on: member, engine)
       guard verdict == .bad else { return }
       traceWorkload(.missed(member), in: setup.center, engine)
       failover.recordDetection(of: member, engine)

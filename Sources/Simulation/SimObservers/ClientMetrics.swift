@@ -222,7 +222,7 @@ struct ClientMetrics: Sendable {
 
   /// Uncounts an operation whose client was lost with its region, because nobody waits for it.
   mutating func withdraw(_ id: OperationID, _ operation: Operation) {
-    guard operation.isMeasured else { return }
+    guard operation.isMeasured, !plan.loads[operation.load].isClientOfSteps else { return }
     phases.withdraw(of: operation.load, due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
     updateCounts(operation.load, at: operation.intended) { $0.offered -= 1 }
   }
@@ -242,7 +242,7 @@ struct ClientMetrics: Sendable {
   /// Closes the operations, outages and absences that last until `end`. An operation in flight has
   /// failed if it has waited long enough to count as an outage, and is pending otherwise.
   mutating func finish(at end: SimTime, _ context: ClientContext) {
-    for load in loads.indices {
+    for load in loads.indices where !plan.loads[load].isClientOfSteps {
       let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {
         var operation = context.operations[id]

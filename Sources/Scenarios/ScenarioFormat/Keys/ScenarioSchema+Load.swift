@@ -184,7 +184,8 @@ extension ScenarioSchema {
       Key.nested(
         "range", \.shape, rangeKeys, fallback: "all keys, without a limit",
         "The key range of the operations `linearizableRange`, `serializableRange`, `deleteRange` "
-          + "and `watch`."),
+          + "and `watch`. In a federation without a hub, `deleteRange` removes only objects that "
+          + "the client's cluster owns."),
       Key.nested(
         "lease", \.shape, leaseKeys,
         fallback: "a TTL of \(LoadShape.defaults.ttl.text) and "

@@ -3,7 +3,7 @@ import FedsimPlans
 // The steps that write and read named objects.
 extension ScenarioSchema {
   /// The values other than text that can label a version.
-  private static let otherLabels: [SchemaType] = [.integer(0...1_000_000_000), .boolean]
+  private static let otherLabels: [SchemaType] = [.numeral, .boolean]
 
   private static let objectKeys: [Key<StepPlan>] = [
     Key.manual(
@@ -23,7 +23,7 @@ extension ScenarioSchema {
       objectKeys + [
         Key.manual(
           "value", .either([.name] + otherLabels), fallback: "\"v1\", \"v2\" and so on",
-          "A short label for the version, such as \"blue\".")
+          "A short label for the version, such as \"blue\" or 1.2.")
       ]),
     .init(
       "get", "Reads a named object with one request, which is linearizable in its own cluster.",

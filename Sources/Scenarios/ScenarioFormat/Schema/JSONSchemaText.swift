@@ -103,6 +103,7 @@ struct JSONSchemaText {
     case .boolean: return ["type": "boolean"]
     case .integer(let range): return ["type": "integer"] + bounds(range) { String($0) }
     case .decimal(let range): return ["type": "number"] + bounds(range, decimalText)
+    case .numeral: return ["type": "number"]
     case .duration, .rate, .percentage, .bandwidth, .size: return quantity(type)
     case .choice(let names): return ["enum": .strings(names)]
     case .list(let element, let counts):

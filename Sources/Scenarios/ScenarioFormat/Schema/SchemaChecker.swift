@@ -80,6 +80,9 @@ struct SchemaChecker {
     case .boolean:
       if case .bool = node.value { return }
       refuse(node, type, subject: subject)
+    case .numeral:
+      if case .number = node.value { return }
+      refuse(node, type, subject: subject)
     case .integer, .decimal, .duration, .rate, .percentage, .size, .bandwidth:
       if case .failure(let misfit) = type.baseUnits(node) {
         report(misfit, node, type, subject)

@@ -15,6 +15,7 @@ extension SchemaType {
     case .boolean: "boolean"
     case .integer(let range): "integer" + rangeText(range) { String($0) }
     case .decimal(let range): "number" + rangeText(range, decimalText)
+    case .numeral: "number"
     case .duration(let range): "duration" + rangeText(range, UnitTable.duration.text)
     case .size(let range): "size" + rangeText(range, UnitTable.size.text)
     case .rate, .percentage, .bandwidth: String(described.dropFirst("a ".count))

@@ -11,6 +11,8 @@ public indirect enum SchemaType: Sendable {
   case integer(ClosedRange<Int64>)
   /// A decimal number; the range is in parts per million.
   case decimal(ClosedRange<Int64>)
+  /// Any number, of which only the digits are used, such as the version 1.10.
+  case numeral
   /// A text such as "30s"; the range is in nanoseconds.
   case duration(ClosedRange<Int64>)
   /// A text such as "200/s".
@@ -42,7 +44,7 @@ public indirect enum SchemaType: Sendable {
     case .text, .name, .duration, .rate, .percentage, .bandwidth, .choice, .reference:
       kind == .string
     case .boolean: kind == .boolean
-    case .integer, .decimal: kind == .number
+    case .integer, .decimal, .numeral: kind == .number
     case .size: kind == .string || kind == .number
     case .list, .pair: kind == .array
     case .map, .object: kind == .object
@@ -69,7 +71,7 @@ public indirect enum SchemaType: Sendable {
     case .name: "a name"
     case .boolean: "true or false"
     case .integer: "a whole number"
-    case .decimal: "a number"
+    case .decimal, .numeral: "a number"
     case .duration: "a duration such as \"80ms\""
     case .rate: "a rate such as \"200/s\""
     case .percentage: "a percentage such as \"0.1%\""

@@ -57,7 +57,7 @@ public enum RunObservation: Sendable {
 
 /// Something that happened to one lease.
 public enum LeaseObservation: Sendable {
-  /// A lessor granted or renewed a lease.
+  /// A member was the first to apply the grant of a lease, or a lessor renewed the lease.
   case renewed(KeyLeaseID, ttl: SimDuration)
   /// A member was the first to apply the revocation of a lease, which deleted `keyCount` keys.
   case revoked(KeyLeaseID, keyCount: Int, MemberIndex)

@@ -118,7 +118,7 @@ extension ClientContext {
         of: key, in: engine.members[member].store, engine.keys.catalogue, at: engine.now)
       propose(.mutations([deletion ?? .delete(key)]), for: id, at: member)
     case .deleteRange:
-      let range = loads[load].range(from: key, in: engine.keys)
+      let range = deletedRange(from: key, of: load)
       propose(.deleteRange(DeleteRangeRequest(range)), for: id, at: member)
     case .txn:
       let keys = transactionKeys(from: key, of: load).map { KeyID($0) }
@@ -127,6 +127,16 @@ extension ClientContext {
     case .lease, .watch, .resolve, .call:
       preconditionFailure("the owner of the operation did not execute it")
     }
+  }
+
+  /// Returns the keys that a `deleteRange` removes. Where each cluster owns the objects of its
+  /// region, they stay among those of one region.
+  private func deletedRange(from key: KeyID, of load: LoadIndex) -> KeyRange {
+    guard isFederated, objectOwner == nil else {
+      return loads[load].range(from: key, in: engine.keys)
+    }
+    return engine.keys.range(
+      from: key, span: loads[load].plan.shape.span, of: loads[load].keyBlock, allRegions: false)
   }
 
   /// Returns the consecutive keys that a transaction writes. In a federation they stay among those

@@ -10,6 +10,19 @@ extension FederationChecker {
   /// Records a change that the hub must act on: to an object, a cluster's health or a policy.
   mutating func recordHubInputChange(at now: SimTime) { lastChange = (now, 0) }
 
+  /// Records the hub's new `verdict` on `member`. Clock skew or a slow link can fail a health check
+  /// for good, whereas a verdict that a fault has caused must end with that fault.
+  mutating func recordVerdict(_ verdict: HealthVerdict, on member: ClusterID, _ engine: Engine) {
+    recordHubInputChange(at: engine.now)
+    let offsets = setup.clockOffsets
+    let isClockBehind = offsets[member, default: .zero] < offsets[setup.center, default: .zero]
+    if verdict == .bad, isClockBehind || engine.disruptions.activeCount == 0 {
+      misjudgedUntil[member] = .distantFuture
+    } else if verdict == .good, misjudgedUntil[member] == .distantFuture {
+      misjudgedUntil[member] = engine.now
+    }
+  }
+
   /// Records a write to the hub's record of `cluster`, and returns whether the cluster is drained.
   mutating func recordClusterState(
     _ change: AppliedChange, of cluster: ClusterID, at now: SimTime
@@ -133,9 +146,11 @@ extension FederationChecker {
       let works = clusters.count { store.hasWork(on: object, for: $0, catalogue) }
       let eligible = clusters.filter { $0 != setup.center && isEligible($0, for: object, engine) }
       let wanted = min(placement.clusters ?? eligible.count, eligible.count)
+      // A hub places nothing on a member that it considers NotReady.
+      let ready = eligible.filter { misjudgedUntil[$0, default: .zero] <= end - limit }
       // With regional spreading or volumes, the right number depends on more than the policy.
       if placement.regions == nil, setup.placement?.workloads[object]?.hasVolumes != true,
-        !hubContract.isPlacementComplete(works: works, wanted: wanted, eligible: eligible)
+        !hubContract.isPlacementComplete(works: works, wanted: wanted, eligible: ready)
       {
         return engine.reportViolation(
           .complete, at: end,

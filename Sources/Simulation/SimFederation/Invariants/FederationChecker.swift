@@ -29,6 +29,9 @@ struct FederationChecker: Sendable {
   var placementChangedAt: SimTime?
   /// The time of the last change that the hub must act on, and the hub's writes since then.
   var lastChange: (at: SimTime, hubWrites: Int) = (.zero, 0)
+  /// The time until which the hub considered each member NotReady for a reason other than a fault.
+  /// It is the distant future while that lasts. Never iterated.
+  var misjudgedUntil: [ClusterID: SimTime] = [:]
   /// The call rate of each cluster; nil without a rate limit.
   private var callRates: IndexedTable<ClusterID, CallRateContract?>
 

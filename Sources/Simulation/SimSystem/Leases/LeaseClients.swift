@@ -115,18 +115,9 @@ struct LeaseClients: ClientKind {
       if context.engine.output.leasesChanged { lessors.handleLeaseChanges(at: member, &context) }
       respondToKeepAlives(&context)
       lessors.resumeRenewalsAfterApply(at: member, &context)
-    case .memberResponded(let member):
-      for write in context.engine.output.writes {
-        guard case .granted(let lease) = write.result.effect,
-          case .client(let id) = RequestOwner(write.request),
-          context.operations.member(serving: id) == member, context.operations[id].failure == nil
-        else { continue }
-        let ttl = context.engine.members[member].store.leases[lease]?.ttl ?? 0
-        context.emit(.lease(.renewed(lease, ttl: .seconds(ttl))))
-      }
     case .memberCrashed(let member, let hostSurvives):
       lessors.handleCrash(of: member, hostSurvives: hostSurvives, &context)
-    case .faultChanged, .regionChanged: break
+    case .memberResponded, .faultChanged, .regionChanged: break
     }
     respondToKeepAlives(&context)
   }

@@ -224,6 +224,12 @@ struct Lessors: Sendable {
 
   /// Handles an output of `member` in which leases were granted or revoked, or its role changed.
   mutating func handleLeaseChanges(at member: MemberIndex, _ context: inout ClientContext) {
+    // The TTL can start as soon as any member applies the grant, long before the client's member
+    // responds.
+    for (lease, ttl, index) in context.engine.output.granted
+    where context.engine.isFirstToApply(index) {
+      context.emit(.lease(.renewed(lease, ttl: .seconds(ttl))))
+    }
     for (lease, keyCount, index) in context.engine.output.revoked
     where context.engine.isFirstToApply(index) {
       context.emit(.lease(.revoked(lease, keyCount: keyCount, member)))

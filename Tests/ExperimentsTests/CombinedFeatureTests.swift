@@ -1,0 +1,103 @@
+import FedsimResults
+import FedsimTestSupport
+import XCTest
+
+/// Small scenarios in which two features meet. `simulate` also checks the invariants of each.
+final class CombinedFeatureTests: XCTestCase {
+  private static let stretched: String = """
+    regions: [a, { name: b, rtt: { a: 200ms } }]
+    groups: [{ name: etcd, members: { a: 2, b: 1 }, leader: a }]
+
+    """
+
+  func testAStepThatIsInFlightAtTheEndIsUnfinishedAndCountsInNoLoad() throws {
+    let scenario = """
+      duration: 8s
+      faults: [{ at: 4s, kind: partition, isolate: b }]
+      steps:
+        - { at: 3s, do: put, object: flags, from: a }
+        - { at: 5s, do: get, object: flags, from: b }
+        - { at: 7900ms, do: delete, object: flags, from: b }
+        - { at: 8s, do: put, object: flags, from: a }
+
+      """
+    let reads = "operation: serializableGet, members: nearestOnly, clients: 4, think: 1s"
+    for load in ["", "load: [{ from: b, \(reads) }]"] {
+      let outcome = try simulate(yaml: Self.stretched + scenario + load)
+      let requests = outcome.runs[0].objects[0].requests
+      XCTAssertEqual(requests.map { $0.ended != nil }, [true, false, false, false])
+      let failures = (outcome.runs[0].records + outcome.runs[0].phased).filter {
+        $0.metric == .operationsFailed && $0.value.scalar != 0
+      }
+      XCTAssertEqual(failures.map(\.labels), [])
+    }
+  }
+
+  /// The follower answers each grant 100 ms after the leader has started the TTL.
+  func testALeaseThatIsNeverRenewedLastsForItsTTL() throws {
+    let scenario = """
+      duration: 14s
+      load: [{ from: b, operation: lease, clients: 40, lease: { ttl: 9s, abandonAt: 2500ms } }]
+      """
+    let outcome = try simulate(yaml: Self.stretched + scenario)
+    XCTAssertEqual(outcome.seconds(.leaseExpiry, .min), 9.25, accuracy: 0.25)
+  }
+
+  func testALeaseMayExpireBeforeADefragmentingMemberAnswersItsGrant() throws {
+    let scenario = """
+      duration: 12s
+      load: [{ from: b, operation: lease, clients: 3, members: nearestOnly, lease: { ttl: 3s } }]
+      steps: [{ at: 0s, do: defragment, target: etcd/b-a, takes: 4s }]
+      """
+    let outcome = try simulate(yaml: Self.stretched + scenario)
+    XCTAssertGreaterThanOrEqual(outcome.seconds(.leaseExpiry, .min), 3)
+  }
+
+  func testARangeDeletionSparesTheObjectsOfOtherClusters() throws {
+    let scenario = """
+      duration: 6s
+      regions: [a, { name: b, rtt: { a: 20ms } }]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: peerWatch }
+      load:
+        - { from: everywhere, arrivals: { poisson: 5/s }, keys: { count: 5 } }
+        - { name: sweep, from: everywhere, operation: deleteRange, objects: any,
+            arrivals: { poisson: 3/s }, keys: { count: 5 } }
+      """
+    for overrides in [[], ["load.1.range.keys=7"]] {
+      let outcome = try simulate(yaml: scenario, overrides)
+      XCTAssertGreaterThan(outcome.sum(.operationsFailed), 0)
+    }
+  }
+
+  func testANumberLabelsAVersionAsItIsWritten() throws {
+    let labels = ["1.2", "1.10", "2.0", "-1", "20270102120000", "0.1234567"]
+    let steps = labels.enumerated().map { index, label in
+      """
+        - { at: \(index + 3)s, do: put, object: flags, value: \(label), from: a }
+        - { at: \(index + 3).5s, do: get, object: flags, returns: \(label), from: a }
+
+      """
+    }
+    let outcome = try simulate(yaml: Self.stretched + "duration: 9s\nsteps:\n" + steps.joined())
+    let reads = outcome.runs[0].objects[0].requests.filter { $0.action == .get }
+    XCTAssertEqual(reads.compactMap(\.answer), labels)
+    XCTAssertEqual(Judgement(outcome).items.map(\.verdict), labels.map { _ in .met })
+  }
+
+  func testAHubPlacesNothingOnAMemberWhoseClockIsFarBehind() throws {
+    let scenario = """
+      duration: 3m
+      regions: [us-east-1, eu-west-1, ap-south-1]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { preset: ocm, clocksAhead: { us-east-1: 6m, eu-west-1: 6m } }
+      steps:
+        - { at: 10s, do: put, object: flags, value: blue, from: us-east-1 }
+        - { at: 170s, do: get, object: flags, from: eu-west-1, returns: blue }
+        - { at: 170s, do: get, object: flags, from: ap-south-1, returns: absent }
+      """
+    let outcome = try simulate(yaml: scenario)
+    XCTAssertEqual(Judgement(outcome).items.map(\.verdict), [.met, .met])
+    XCTAssertFalse(outcome.runs[0].untested.contains("federation.complete"))
+  }
+}
