@@ -83,7 +83,7 @@ final class IndependentClusterTests: XCTestCase {
       ScenarioReader.read(bytes: Array((base + $0).utf8), name: "test.yaml").plan != nil
     }
     XCTAssertGreaterThanOrEqual(valid.count, count)
-    for event in LongRun.sample(valid, every: 4) {
+    for event in valid {
       let outcome = try simulate(yaml: base + event)
       let (found, expected) = (records(outcome, of: "spared"), records(undisturbed, of: "spared"))
       XCTAssertEqual(found.difference(from: expected).map { "\($0)" }, [], event)

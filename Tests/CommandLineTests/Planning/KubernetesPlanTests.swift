@@ -26,11 +26,10 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAManagedDatabaseGetsTwoClustersAndAPromotionThatMayBeAsLateAsItSays() throws {
-    try LongRun.requireFull()
     try withFolder { folder in
       let request =
         "--users us-east-2,us-west-2 --nodes 6 --control-plane managed --database managed --rto 5m "
-        + "--rpo 1m --seeds 1"
+        + "--rpo 1m --seeds 1" + (LongRun.isSample ? " --outage 6m --rate 4" : "")
       let verdict = try answer(request, in: folder)
       for words in ["Federate: ", "within the RTO of 5 min", "up to 1 s of writes", "split brain"] {
         XCTAssertTrue(verdict.contains(words), verdict)
@@ -48,11 +47,11 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAPromotionOrARoutingThatWouldMeetTheRTOIsNamed() throws {
-    try LongRun.requireFull()
     try withFolder { folder in
       let small = "--nodes 6 --seeds 1 --outage 4m --users eu-west-1"
+      let smaller = LongRun.isSample ? "--nodes 3 --rate 2 --control-plane managed" : ""
       let late = try answer(
-        "\(small) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
+        "\(small) \(smaller) --regions eu-west-1,eu-west-2 --database managed --rto 2m", in: folder)
       XCTAssertTrue(late.contains("flux would pass with a promotion within 90 s"), late)
       let routed = try PrintedPlan("\(small) --survive zone --rto 40s", in: folder)
       XCTAssertEqual(routed.winner, "one-region")
@@ -63,7 +62,6 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testAVerdictNamesWhatItReliesOnAndWhatADatabaseLacks() throws {
-    try LongRun.requireFull()
     try withFolder { folder in
       let small = "--survive zone --rto 3m --seeds 1 --outage 4m"
       let zoned = try answer("--users eu-west-1 --nodes 3 \(small)", in: folder)

@@ -79,7 +79,6 @@ final class SavedPlanTests: XCTestCase {
   }
 
   func testSeveralLearnersNeedEtcd36AndItsFlag() throws {
-    try LongRun.requireFull()
     let programs = try Programs.release()
     let users =
       "--users aws:us-east-1=5,aws:eu-central-1=2,aws:ap-southeast-1=2,aws:sa-east-1=1,"

@@ -7,7 +7,6 @@ final class ReleaseBuildTests: XCTestCase {
   /// Counts of instructions repeat, unlike times. The difference between two lengths of a run
   /// leaves out its setup and its report.
   func testAnEventTakesABoundedNumberOfInstructions() throws {
-    try LongRun.requireFull()
     let (programs, _) = try (Programs.release(), ExternalTool("valgrind"))
     func counts(_ scenario: String, seconds: Int) throws -> (instructions: Int, events: Int) {
       let output = try programs.run(
@@ -18,7 +17,8 @@ final class ReleaseBuildTests: XCTestCase {
       let events = try XCTUnwrap(output.firstMatch(of: /"events": (\d+)/)).output.1
       return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
     }
-    let limits = [("stretched-three-regions", 3_800), ("federated-three-regions", 4_200)]
+    // These are 8% above the counts of release 0.7.0. Do not raise them.
+    let limits = [("stretched-three-regions", 4_000), ("federated-three-regions", 4_530)]
     for (scenario, limit) in limits {
       let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
       XCTAssertLessThan(

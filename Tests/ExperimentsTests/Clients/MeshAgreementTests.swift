@@ -112,7 +112,7 @@ final class MeshAgreementTests: XCTestCase {
       ("linkDelay, \(link), rtt: 8s", "clustermesh", .linkDelay),
       ("partition, isolate: b, refuse: true", "istio", nil),
     ]
-    for (fault, mesh, expected) in LongRun.sample(table, every: 2) {
+    for (fault, mesh, expected) in table {
       for form in Form.allCases {
         let text = scenario(form, nil, "preset: \(mesh)", seconds: 120)
         let outcome = try simulate(yaml: text + "faults: [{ at: 20s, for: 1m, kind: \(fault) }]")

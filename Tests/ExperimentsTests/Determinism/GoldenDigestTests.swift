@@ -36,7 +36,8 @@ final class GoldenDigestTests: XCTestCase {
     }
     XCTAssertEqual(
       Set(runs.compactMap(\.plan.federation?.strategy)), Set(FederationStrategy.allCases))
-    let chosen = LongRun.choose(quick: [runs[0]], sample: Array(runs.prefix(2)), long: runs)
+    let sample = runs.filter { [nil, .peerWatch].contains($0.plan.federation?.strategy) }
+    let chosen = LongRun.choose(quick: [runs[0]], sample: sample, long: runs)
     let (pinned, digests) = (try PinnedDigests.scenarios().digests, digests(of: chosen))
     for run in chosen { XCTAssertEqual(digests[run.name] ?? "failed", pinned[run.name], run.name) }
   }
