@@ -1,12 +1,21 @@
+import FedsimExperiments
 import FedsimResults
 import FedsimTestSupport
 import XCTest
+
+@testable import FedsimRaftHost
 
 /// Small scenarios in which two features meet. `simulate` also checks the invariants of each.
 final class CombinedFeatureTests: XCTestCase {
   private static let stretched: String = """
     regions: [a, { name: b, rtt: { a: 200ms } }]
     groups: [{ name: etcd, members: { a: 2, b: 1 }, leader: a }]
+
+    """
+  private static let federated: String = """
+    duration: 6s
+    regions: [a, { name: b, rtt: { a: 20ms } }]
+    groups: [{ name: local, perRegion: 1 }]
 
     """
 
@@ -53,11 +62,80 @@ final class CombinedFeatureTests: XCTestCase {
     XCTAssertGreaterThanOrEqual(outcome.seconds(.leaseExpiry, .min), 3)
   }
 
+  /// Raft can drop these requests, and the refusal must not reach a federation's agent.
+  func testAMembersOwnRequestsHaveNoOwner() {
+    for request in [MemberRequestID.publish, .revoke, .leadership] {
+      XCTAssertEqual(RequestOwner(request).request, MemberRequestID.none)
+    }
+  }
+
+  func testATransactionOverwritesNoNamedObject() throws {
+    let scenario = """
+      duration: 4s
+      load: [{ from: a, operation: txn, txn: { puts: 9 }, keys: { count: 1 },
+               arrivals: { every: 300ms } }]
+      steps:
+        - { at: 2s, do: put, object: flags, value: blue, from: a }
+        - { at: 3s, do: get, object: flags, returns: blue, from: a }
+      """
+    let outcome = try simulate(yaml: Self.stretched + scenario)
+    XCTAssertEqual(Judgement(outcome).items.map(\.verdict), [.met])
+  }
+
+  func testAWatcherListsAgainAfterARecovery() throws {
+    for recovery in ["restoreSnapshot, savedEvery: 2s", "forceNewCluster, target: etcd/b-a"] {
+      let scenario = """
+        duration: 14s
+        load:
+          - { from: a, arrivals: { every: 200ms }, keys: { count: 9 } }
+          - { from: a, operation: watch, clients: 1, timeout: 1s }
+        faults: [{ at: 2s, for: 2500ms, kind: partition, isolate: b }]
+        steps: [{ at: 3s, takes: 1s, do: \(recovery) }]
+        expect: [{ metric: client.watch.delay, stat: count, during: [11s, 13s], atLeast: 10 }]
+        """
+      let outcome = try simulate(yaml: Self.stretched + scenario)
+      XCTAssertEqual(outcome.sum(.watchRelists), 1, recovery)
+      XCTAssertEqual(Judgement(outcome).items.map(\.verdict), [.met], recovery)
+    }
+  }
+
+  func testEachWriteOfASequenceIsDelivered() throws {
+    let scenario = """
+      federation: { strategy: peerWatch }
+      load: [{ from: a, arrivals: { every: 1s }, during: [0s, 4s], sequentialRequests: 3 }]
+      """
+    XCTAssertLessThan(try simulate(yaml: Self.federated + scenario).seconds(.syncLag, .max), 0.2)
+  }
+
+  /// Some reads follow a write before the hub can have placed the object.
+  func testASessionHoldsForObjectsThatAHubHasNotPlaced() throws {
+    for policy in ["wait", "askOwner"] {
+      let scenario = """
+        federation: { strategy: hubPull }
+        load: [{ from: b, mix: { put: 2, linearizableGet: 2, delete: 1 }, session: \(policy),
+                 keys: { count: 1 }, clients: 1, during: [2s, 3s] }]
+        """
+      let outcome = try simulate(yaml: Self.federated + scenario)
+      XCTAssertGreaterThan(outcome.sum(.behindSession), 0, policy)
+    }
+  }
+
+  func testAnOpenCallCountsAlikeAmongCallsAndAmongAllRequests() throws {
+    for fault in ["pause, target: b", "partition, isolate: a"] {
+      let scenario = """
+        federation: { strategy: peerWatch, nameTTL: 0s,
+                      services: [{ name: shop, endpoints: { a: 1 } }] }
+        load: [{ from: b, operation: call, service: shop, arrivals: { every: 300ms } }]
+        faults: [{ at: 3s, kind: \(fault) }]
+        """
+      let outcome = try simulate(yaml: Self.federated + scenario)
+      XCTAssertEqual(outcome.sum(.operationsFailed), outcome.sum(.callsFailed), fault)
+      XCTAssertEqual(outcome.sum(.operationsPending), outcome.sum(.callsPending), fault)
+    }
+  }
+
   func testARangeDeletionSparesTheObjectsOfOtherClusters() throws {
     let scenario = """
-      duration: 6s
-      regions: [a, { name: b, rtt: { a: 20ms } }]
-      groups: [{ name: local, perRegion: 1 }]
       federation: { strategy: peerWatch }
       load:
         - { from: everywhere, arrivals: { poisson: 5/s }, keys: { count: 5 } }
@@ -65,7 +143,7 @@ final class CombinedFeatureTests: XCTestCase {
             arrivals: { poisson: 3/s }, keys: { count: 5 } }
       """
     for overrides in [[], ["load.1.range.keys=7"]] {
-      let outcome = try simulate(yaml: scenario, overrides)
+      let outcome = try simulate(yaml: Self.federated + scenario, overrides)
       XCTAssertGreaterThan(outcome.sum(.operationsFailed), 0)
     }
   }

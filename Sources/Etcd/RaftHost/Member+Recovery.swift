@@ -25,7 +25,7 @@ extension Member {
   public static func request(of entry: Entry) -> MemberRequestID? {
     guard entry.kind == .normal, entry.data.count >= EntryHead.size else { return nil }
     let request = EntryHead.request(in: entry.data)
-    return request.rawValue >= MemberRequestID.leadership.rawValue ? nil : request
+    return request.isReserved ? nil : request
   }
 
   /// A member in life number `incarnation` with what its disk held, to be started by `restart`.

@@ -14,6 +14,9 @@ import FedsimSimKernel
   static var revoke: MemberRequestID { MemberRequestID(.max - 2) }
   /// The leader has its office confirmed, by a read that nobody waits for.
   static var leadership: MemberRequestID { MemberRequestID(.max - 3) }
+
+  /// Whether this is one of the four requests above, for which no client waits.
+  @inlinable public var isReserved: Bool { rawValue >= .max - 3 }
   /// An entry stands for writes that the run has skipped; nobody waits.
   static var skipped: MemberRequestID { MemberRequestID(.max - 4) }
 }

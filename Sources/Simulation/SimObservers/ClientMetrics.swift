@@ -240,14 +240,17 @@ struct ClientMetrics: Sendable {
   }
 
   /// Closes the operations, outages and absences that last until `end`. An operation in flight has
-  /// failed if it has waited long enough to count as an outage, and is pending otherwise.
+  /// failed if it has waited long enough to count as an outage, and is pending otherwise. A call
+  /// counts as it does in `CallMetrics`, because reports subtract one count from the other.
   mutating func finish(at end: SimTime, _ context: ClientContext) {
     for load in loads.indices where !plan.loads[load].isClientOfSteps {
       let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {
         var operation = context.operations[id]
         guard operation.isMeasured else { continue }
-        if end - operation.intended >= threshold {
+        let hasFailed =
+          operation.kind == .call ? operation.failure != nil : end - operation.intended >= threshold
+        if hasFailed {
           operation.failure = .unanswered
           _ = countOutcome(id, operation, latency: end - operation.intended, succeeded: false)
         } else {

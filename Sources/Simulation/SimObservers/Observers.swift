@@ -115,6 +115,7 @@ public struct Observers: Sendable {
     case .revisionApplied(let member, let revision):
       watches.recordApplied(revision, by: member, context.engine)
     case .storeCompacted(let member): watches.recordCompaction(at: member, context.engine)
+    case .storeRestored(let member): watches.recordRestore(from: member, context.engine)
     case .kubernetesBegan(let cluster, let objects):
       let plan = context.engine.plan
       kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))

@@ -30,8 +30,8 @@ extension CombinedScenario {
       switch draws.pick(operations) {
       case "lease": drawLeaseHolders()
       case "watch": drawWatchers()
-      case "mix": ["mix: { put: 2, linearizableGet: 2, delete: 1 }"] + drawRequests()
-      case let operation: ["operation: \(operation)"] + drawRequests()
+      case "mix": drawMix() + drawRequests()
+      case let operation: ["operation: \(operation)"] + drawOptions(of: operation) + drawRequests()
       }
     keys.append("members: \(draws.pick(["nearest", "roundRobin", "nearestOnly", "leader"]))")
     if hasConflictRule, keys.contains("members: nearest") {
@@ -39,14 +39,31 @@ extension CombinedScenario {
     }
     keys += sometimes("timeout", ["100ms", "1s", "60s"], oneIn: 3)
     keys += sometimes("objects", ["any", "any", "others"], oneIn: 3)
+    keys += sometimes("to", regions.map(cluster), oneIn: 10)
     keys += sometimes("lostWithRegion", ["true"], oneIn: 8)
     if hasSharingRule { keys += sometimes("resource", ["Secret"], oneIn: 2) }
     if hasQuota { keys.append("valueSize: 8000") }
     return keys
   }
 
+  private mutating func drawMix() -> [String] {
+    let read = draws.pick(["linearizableGet", "serializableGet"])
+    let others = ["deleteRange", "txn", "update", "compareAndSwap", "serializableRange"]
+    let other = hasConflictRule || draws.oneIn(2) ? "delete" : draws.pick(others)
+    let session = sometimes("session", ["wait", "askOwner", "allowStale"], oneIn: 2)
+    return ["mix: { put: 2, \(read): 2, \(other): 1 }"] + session
+  }
+
+  private mutating func drawOptions(of operation: String) -> [String] {
+    if operation == "txn" { return sometimes("txn", ["{ puts: 3 }"], oneIn: 2) }
+    if operation.hasSuffix("Range") { return sometimes("range", ["{ keys: 3 }"], oneIn: 2) }
+    guard topology == .hub, ["put", "delete"].contains(operation) else { return [] }
+    return sometimes("manualEdit", ["true"], oneIn: 4)
+  }
+
   private mutating func drawLeaseHolders() -> [String] {
     var lease = ["ttl: \(draws.pick(["2s", "10s"]))"]
+    lease += sometimes("keys", ["0", "3"], oneIn: 3)
     lease += sometimes("abandonAt", ["1s", "3s", "12s"], oneIn: 3)
     return ["operation: lease", "clients: \(draws.pick([2, 6]))", "lease: \(Self.map(lease))"]
   }
@@ -59,12 +76,11 @@ extension CombinedScenario {
   private mutating func drawRequests() -> [String] {
     let rate = draws.pick(["0.2/s", "3/s", "8/s"])
     let pace = draws.oneIn(5) ? "clients: 1, think: 200ms" : "arrivals: { poisson: \(rate) }"
-    let period = "[\(draws.int(in: 0...7))s, \(draws.int(in: 8...duration))s]"
+    let period = "[\(draws.int(in: 0...7))s, \(draws.int(in: 8...min(duration, 70)))s]"
     var keys = [pace, drawKeys()]
-    keys += sometimes("during", [period], oneIn: 5)
-    keys += sometimes("sequentialRequests", ["3"], oneIn: 12)
-    guard topology != .single, !hasConflictRule else { return keys }
-    keys += sometimes("session", ["wait", "askOwner", "allowStale"], oneIn: 10)
+    // Convergence is checked only long after the last write, so loads stop early in a long run.
+    keys += sometimes("during", [period], oneIn: duration > 70 ? 1 : 5)
+    keys += sometimes("sequentialRequests", ["3"], oneIn: 6)
     return keys
   }
 

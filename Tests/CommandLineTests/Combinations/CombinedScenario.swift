@@ -36,7 +36,7 @@ struct CombinedScenario {
     let regionCount = draws.pick([2, 3, 3, 4])
     regions = (0..<regionCount).map { _ in unused.remove(at: draws.int(in: 0...unused.count - 1)) }
     topology = draws.pick([.single, .single, .single, .peers, .peers, .peers, .hub, .hub, .mesh])
-    duration = draws.pick([15, 15, 25, 25, 40, 70, 200])
+    duration = draws.pick([15, 15, 25, 25, 40, 70, 300])
     self.draws = draws
 
     settings = ["duration: \(duration)s", "regions: \(Self.list(regions))"]

@@ -77,6 +77,10 @@ extension ClientContext {
     if operations[id].kind != .update || !advanceUpdate(id) {
       guard operations[id].requestsLeft > 0 else { return true }
       operations[id].requestsLeft -= 1
+      // Each write is a version of its own, which observers recognize by its value.
+      if operations[id].kind.isWrite {
+        operations[id].value = loads[operations[id].load].nextValue()
+      }
     }
     // The client has no connection to the member of another cluster that a request was forwarded
     // to.

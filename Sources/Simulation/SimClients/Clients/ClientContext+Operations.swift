@@ -105,7 +105,7 @@ extension ClientContext {
   /// Advances the session of the operation's load, and checks that a read did not go back in time.
   private mutating func updateSession(with operation: Operation) {
     let (load, key) = (operation.load, operation.key)
-    guard let policy = loads[load].plan.session else { return }
+    guard let policy = loads[load].plan.session, !operation.kind.namesService else { return }
     let (observed, expected) = (operation.observedVersion, operation.sessionVersion)
     if observed > loads[load].session[key] ?? 0 { loads[load].session[key] = observed }
     guard operation.kind.isRead, observed < expected, policy != .accept else { return }

@@ -45,6 +45,8 @@ public enum RunObservation: Sendable {
   indirect case revisionCommitted(MemberIndex, ChangeLog.Origin)
   case revisionApplied(MemberIndex, Revision)
   case storeCompacted(MemberIndex)
+  /// A cluster begins a new history with the store of this member.
+  case storeRestored(MemberIndex)
 
   /// A Kubernetes cluster, by its index in the plan, began with these objects or reports something.
   indirect case kubernetesBegan(cluster: Int, ObjectCache)
@@ -77,6 +79,8 @@ public enum WatchObservation: Sendable {
   case progress(Revision)
   /// The member canceled the watch because its history is compacted up to this revision.
   case compacted(Revision)
+  /// The watcher must list again, because its cluster was restored.
+  case invalidated
   case relisted(took: SimDuration)
   /// The watcher was lost with its region.
   case stopped

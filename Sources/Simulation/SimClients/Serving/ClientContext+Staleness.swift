@@ -127,16 +127,9 @@ extension ClientContext {
   /// than the client has already seen is held back or sent to the object's owner, if the load says
   /// so.
   mutating func admitOrDeferSessionRead(_ id: OperationID, at member: MemberIndex) -> Bool {
-    let (load, key, kind) = (operations[id].load, operations[id].key, operations[id].kind)
-    guard let policy = loads[load].plan.session, shouldHoldKey(key, at: member)
-    else {
-      return true
-    }
-    let version: Sighting =
-      kind == .put || kind == .compareAndSwap
-      ? .value(operations[id].value.identity) : visibleVersion(of: key, at: member)
-    let (replica, now) = (replica(of: member), now)
-    let number = askLedger { $0.place(of: key, version, at: replica, now: now) } ?? 0
+    let (load, kind) = (operations[id].load, operations[id].kind)
+    guard let policy = loads[load].plan.session, !kind.namesService else { return true }
+    let number = versionNumber(seenBy: id, at: member)
     operations[id].observedVersion = number
     guard kind.isRead, number < operations[id].sessionVersion else { return true }
     let isFirstTime = !operations[id].isBehindSession
@@ -148,6 +141,25 @@ extension ClientContext {
     case .askOwner, .wait: servers[member].heldReads.append(id)
     }
     return false
+  }
+
+  /// Returns the number of the version that the operation `id` reads or has written at `member`.
+  private mutating func versionNumber(seenBy id: OperationID, at member: MemberIndex) -> UInt32 {
+    let (key, kind) = (operations[id].key, operations[id].kind)
+    guard shouldHoldKey(key, at: member) else {
+      // Finding nothing is right if the object is deleted or withheld. Otherwise a hub has not
+      // placed it here, and the member lacks whatever the session has seen.
+      let isWithheld = !engine.keys.catalogue.isShared(key, with: engine.cluster(of: member))
+      let existsAtSource = askLedger { $0.isThere(key) } ?? false
+      let hasCopy = if case .value = visibleVersion(of: key, at: member) { true } else { false }
+      let isDeleted = !existsAtSource && !hasCopy
+      return isWithheld || isDeleted ? operations[id].sessionVersion : 0
+    }
+    let version: Sighting =
+      kind == .put || kind == .compareAndSwap
+      ? .value(operations[id].value.identity) : visibleVersion(of: key, at: member)
+    let (replica, now) = (replica(of: member), now)
+    return askLedger { $0.place(of: key, version, at: replica, now: now) } ?? 0
   }
 
   /// Repeats the read `id` where the newest version is: at the owning cluster, or at the leader.

@@ -12,7 +12,7 @@ public enum RequestOwner {
   public init(_ request: MemberRequestID) {
     let (high, low) = (UInt32(request.rawValue >> 32), UInt32(truncatingIfNeeded: request.rawValue))
     switch high >> 30 {
-    case _ where request == .none: self = .nobody
+    case _ where request.isReserved: self = .nobody
     case 0: self = .client(OperationID(slot: low, generation: high))
     case 1: self = .operatorStep(Int(high & 0x3FFF_FFFF), token: low)
     default: self = .federation(CommitNumber(slot: low, generation: high & 0x7FFF_FFFF))

@@ -66,8 +66,22 @@ public struct KeySpace: Sendable {
           if number < existingCount { existing.append((key, size)) }
         }
       }
+      if plan.federation == nil { addSpareKeys(for: users, in: scope, origin: homes[regions[0]]) }
     }
     for object in plan.namedObjects { addKeys(of: object, in: plan) }
+  }
+
+  /// Reserves the keys that a transaction writes if it starts at the last key of a block, so that
+  /// it overwrites no other objects. In a federation, transactions stay within their block.
+  private mutating func addSpareKeys(
+    for loads: [LoadPlan], in scope: KindAndNamespace, origin: ClusterID
+  ) {
+    let longestTransaction = loads.map(\.shape.puts).reduce(1, max)
+    for number in 1..<longestTransaction {
+      _ = catalogue.intern(
+        ObjectKey(
+          kind: scope.kind, namespace: scope.namespace, name: "spare-\(number)", origin: origin))
+    }
   }
 
   private mutating func addKeys(of object: NamedObject, in plan: Plan) {

@@ -123,6 +123,14 @@ struct WatchObserver: Sendable {
       upTo: engine.members[member].store.compactedRevision)
   }
 
+  /// Replaces the log of the cluster that `member` has founded anew.
+  mutating func recordRestore(from member: MemberIndex, _ engine: Engine) {
+    let cluster = engine.cluster(of: member)
+    guard logs[cluster] != nil else { return }
+    logs[cluster] = ChangeLog(
+      memberCount: engine.groups[cluster].members.count, of: engine.members[member].store)
+  }
+
   mutating func consume(
     _ observation: WatchObservation, of watcher: Int, _ context: ClientContext,
     _ clients: inout ClientMetrics, into results: inout RunRecords
@@ -156,6 +164,9 @@ struct WatchObserver: Sendable {
     case .compacted(let revision):
       tallies[tally].relists += 1
       violations = watchers[watcher].checker?.checkCompaction(to: revision)
+    case .invalidated:
+      tallies[tally].relists += 1
+      watchers[watcher].checker = nil
     case .relisted(let duration):
       let labels = context.engine.plan.labels(cluster: cluster, region: tallies[tally].region)
       if isMeasuring { results.sample(.watchRelistTime, labels, duration.nanoseconds) }

@@ -105,8 +105,16 @@ extension ServiceClients {
     context.operations[id].call = (earlier?.service ?? service, deadFor)
   }
 
-  /// Records `operation` if it is a measured call. Its `outcome` is nil at the end of the run,
-  /// where a call whose last attempt is already lost has failed.
+  /// Records the operation `id` if it is a call, when the run ends. A call whose last attempt is
+  /// already lost has failed, and its `failure` tells the metrics of all requests so.
+  mutating func recordOpenCall(_ id: OperationID, _ context: inout ClientContext) {
+    guard let call = calls[id], context.operations[id].kind == .call else { return }
+    let retries = context.loads[context.operations[id].load].plan.retries
+    context.operations[id].failure = call.isLost && Int(call.attempt) == retries ? .unanswered : nil
+    record(context.operations[id], of: call, outcome: nil, &context)
+  }
+
+  /// Records `operation` if it is a measured call. Its `outcome` is nil at the end of the run.
   mutating func record(
     _ operation: Operation, of call: Call?, outcome: OperationOutcome?,
     _ context: inout ClientContext
@@ -120,9 +128,8 @@ extension ServiceClients {
       let regions = [context.loads[operation.load].plan.region, network.places[site].region]
       other.blocker = context.engine.linkFault(among: regions)
     }
-    let isLost = call.isLost && Int(call.attempt) == context.loads[operation.load].plan.retries
     let result: CallRecord.Outcome =
-      outcome == nil && !isLost
+      outcome == nil && operation.failure == nil
       ? .pending : outcome == .succeeded ? .answered(pod: nil) : .failed(call.failure ?? other)
     record(
       CallRecord(operation.load, from: operation.intended, to: context.now, result, context.engine),

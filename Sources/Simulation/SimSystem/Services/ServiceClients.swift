@@ -132,7 +132,7 @@ struct ServiceClients: ClientKind {
       legs.finish(context.engine)
       for load in context.loads.indices {
         for id in context.loads[load].deadlines.all where context.operations.contains(id) {
-          record(context.operations[id], of: calls[id], outcome: nil, &context)
+          recordOpenCall(id, &context)
         }
       }
       context.emit(.callsEnded(endedCalls))

@@ -81,9 +81,14 @@ struct WatchClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .requestDue,
+    case .kubernetesFault, .siteDestroyed, .rolloutDue, .requestDue,
       .clusterRequestsQueued, .operatorActs, .runEnded:
       break
+    case .clusterRebuilt(let cluster, let founders):
+      context.emit(.storeRestored(founders[0]))
+      for client in clients.indices where context.loads[clients[client].load].cluster == cluster {
+        relistAfterRestore(client, &context)
+      }
     case .memberStepped(let member): emitChanges(appliedBy: member, &context)
     case .memberResponded(let member):
       if context.engine.output.hasWatchNews
@@ -245,6 +250,16 @@ struct WatchClients: ClientKind {
   ) {
     clients[client].nextRevision = revision.next
     context.emit(.watch(client, .started(from: revision.next)))
+  }
+
+  /// Makes `client` list again, because the restored cluster may reuse revisions that it has seen.
+  /// A real operator forces that with `--mark-compacted`, or by restarting the watchers.
+  private mutating func relistAfterRestore(_ client: Int, _ context: inout ClientContext) {
+    guard !context.areClientsDownWithRegion(clients[client].load) else { return }
+    context.emit(.watch(client, .invalidated))
+    discardConnection(client, &context.engine)
+    (clients[client].isResuming, clients[client].relistingSince) = (false, context.now)
+    schedule(.relist, for: client, after: .zero, &context)
   }
 
   private mutating func relist(_ client: Int, _ context: inout ClientContext) {
