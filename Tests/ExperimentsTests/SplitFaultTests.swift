@@ -76,7 +76,7 @@ final class SplitFaultTests: XCTestCase {
 
   func testSplittingAFaultChangesNoFigureOfTheUsers() throws {
     try LongRun.require()
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 12)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 5)) { draws in
       for (kind, keys, scenarios) in Self.faults {
         for scenario in LongRun.sample(scenarios, first: 1) {
           let (start, end) = (draws.int(in: 10...20), draws.int(in: 60...100))

@@ -102,7 +102,9 @@ final class TimerPhaseTests: XCTestCase {
   }
 
   func testTheStartOfAFaultDoesNotMoveTheDistributionOfTheResult() throws {
-    for item in LongRun.sample(LongRun.cases(cases), first: 2) {
+    // The sample has one timer for each kind of fault.
+    let sample = cases.filter { ["bookmarks", "compaction", "liveness probes"].contains($0.timer) }
+    for item in LongRun.choose(quick: [cases[0]], sample: sample, long: cases) {
       let samples = try item.starts.map { try results(of: item, startingAt: $0) }
       let message = "\(item.timer): \(samples)"
       XCTAssertTrue(samples.allSatisfy { Set($0).count > 1 }, message)

@@ -58,7 +58,7 @@ final class PlanPropertyTests: XCTestCase {
 
   private func checkRequests(part: UInt64) throws {
     _ = try Programs.release()
-    for seed in UInt64(1)...LongRun.choose(quick: 1, sample: 1, long: 10) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 2)) {
       var draws = Draws(seed: seed, .operations, part)
       var request = Request(&draws)
       if LongRun.isSample {

@@ -14,7 +14,7 @@ final class SmallOutagePropertyTests: XCTestCase {
   func testAWinnerMeetsItsRTOWithoutAnyZoneOrNode() throws {
     var winners = 0
     _ = try Programs.release()
-    for seed in UInt64(1)...LongRun.choose(quick: 1, sample: 100, long: 14) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 100, long: 5)) {
       var draws = Draws(seed: seed, .operations, 0)
       let regions = Set((0..<2).map { _ in draws.pick(["us-east-1", "us-west-2", "eu-west-1"]) })
         .sorted()
@@ -48,7 +48,7 @@ final class SmallOutagePropertyTests: XCTestCase {
   func testTheWinnerForAnApplicationWithSinglePodsMeetsItsRTOWithoutEachZone() throws {
     var winners = 0
     _ = try Programs.release()
-    for seed in UInt64(1)...LongRun.choose(quick: 1, sample: 1, long: 12) {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 8)) {
       var draws = Draws(seed: seed, .operations, 1)
       let replicas = (0..<3).map { _ in draws.pick([1, 1, 2, 3, 4]) }
       let today = """

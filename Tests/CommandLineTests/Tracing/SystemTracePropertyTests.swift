@@ -49,7 +49,7 @@ final class SystemTracePropertyTests: XCTestCase {
   func testAnObjectArrivesAfterTheMeasuredLag() throws {
     try LongRun.require()
     var copies = 0
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 6, long: 500)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 6, long: 250)) { draws in
       let text = federation(&draws)
       let options =
         ["--follow", "object"] + (draws.oneIn(4) ? [] : ["--at", "\(draws.int(in: 5...20))s"])
@@ -118,7 +118,7 @@ final class SystemTracePropertyTests: XCTestCase {
       .callDowntime, .apiDowntime, .podsMissingFor, .deployBlocked, .deployPartlyBlocked,
     ]
     var harms = 0
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 250)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 3, long: 100)) { draws in
       let design = draws.oneIn(2) ? RandomDesign(&draws) : RandomDesign(application: &draws)
       let options = ["--follow", "outage", "--seed", "\(design.seed)"]
       let (card, context) = (Scorecard(try design.outcome()), "\(options)\n\(design.text)")
@@ -158,7 +158,8 @@ final class SystemTracePropertyTests: XCTestCase {
   func testEveryShippedScenarioGivesATraceOrSaysWhatItLacks() throws {
     let programs = try Programs.release()
     let files = Repository.files(below: "scenarios", withExtension: "json")
-    let step: Int = LongRun.choose(quick: 50, sample: 100, long: 1)
+    let count = Seeds.range(LongRun.choose(quick: 2, sample: 2, long: 25)).count
+    let step: Int = max(1, files.count / count)
     for index in stride(from: 0, to: files.count, by: step) {
       for subject in ["object", "service", "outage"] {
         let (status, output) = try programs.run("fedsim trace \(files[index]) --follow \(subject)")

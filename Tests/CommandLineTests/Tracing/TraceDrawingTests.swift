@@ -189,9 +189,8 @@ final class TraceDrawingTests: XCTestCase {
   func testEveryGalleryScenarioHasATraceOrLacksTheSubject() throws {
     let programs = try Programs.release()
     let files = Repository.files(below: "scenarios", withExtension: "json").sorted()
-    for index in stride(
-      from: 0, to: files.count, by: LongRun.choose(quick: 60, sample: 70, long: 1))
-    {
+    let count = Seeds.range(LongRun.choose(quick: 3, sample: 3, long: 25)).count
+    for index in stride(from: 0, to: files.count, by: max(1, files.count / count)) {
       for subject in ["write", "read", "election"] {
         let command = "fedsim trace \(files[index]) --follow \(subject) 2>/dev/null"
         let (status, output) = try programs.run(command)

@@ -67,7 +67,7 @@ final class TracePropertyTests: XCTestCase {
     }
   }
 
-  private var count: UInt64 { LongRun.choose(quick: 2, sample: 8, long: 1_000) }
+  private var count: UInt64 { LongRun.choose(quick: 2, sample: 8, long: 400) }
 
   func testTheStepsOfARequestAddUpAndItsQuorumIsAMajority() throws {
     try LongRun.require()

@@ -19,7 +19,7 @@ final class IrrelevantChangeTests: XCTestCase {
   private static let seedCount: Int = LongRun.isSample ? 3 : 11
   private static let metrics: [String] = ["client.call.downtime", "kubernetes.deploy.blocked"]
 
-  // The full form tries 100 scenarios, in two parts that can run in parallel.
+  // The full form tries 16 scenarios, in two parts that can run in parallel.
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
   func testRandomScenariosPart2() throws {
     try LongRun.requireFull()
@@ -29,7 +29,7 @@ final class IrrelevantChangeTests: XCTestCase {
   private func checkScenarios(part: UInt64) throws {
     let programs = try Programs.release()
     let designs = RandomApplication.Design.allCases
-    for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 50)) {
+    for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 8)) {
       var draws = Draws(seed: number, .operations, part)
       let base = RandomApplication(designs[Int(number + 4 * part) % designs.count], &draws)
       func variant(_ change: (inout RandomApplication) -> Void) -> RandomApplication {

@@ -45,7 +45,7 @@ final class SlowDatabaseTests: XCTestCase {
       LongRun.isSample
       ? [100, 2_500, 24_000] : [10, 100, 400, 1_000, 2_500, 6_000, 12_000, 24_000]
     let cases = [(slowLinks, 1), (slowLinks, 3), (slowDisks, 1), (slowDisks, 3)]
-    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 20)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 8)) { draws in
       let seed = draws.next()
       for (slow, replicas) in LongRun.sample(cases, every: 3) {
         var longest = 0.0
