@@ -1,0 +1,1 @@
+"""Runs a plan on real etcd processes. It knows nothing of fedsim."""
