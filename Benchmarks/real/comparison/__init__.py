@@ -1,0 +1,1 @@
+"""Reads scenarios through fedsim, and compares its results with those of the testbed."""
