@@ -11,7 +11,7 @@ extension FederationChecker {
   mutating func recordHubInputChange(at now: SimTime) { lastChange = (now, 0) }
 
   /// Records the hub's new `verdict` on `member`. Clock skew or a slow link can fail a health check
-  /// for good, whereas a verdict that a fault has caused must end with that fault.
+  /// permanently, whereas a verdict that a fault has caused must end with that fault.
   mutating func recordVerdict(_ verdict: HealthVerdict, on member: ClusterID, _ engine: Engine) {
     recordHubInputChange(at: engine.now)
     let offsets = setup.clockOffsets

@@ -123,7 +123,7 @@ struct WatchObserver: Sendable {
       upTo: engine.members[member].store.compactedRevision)
   }
 
-  /// Replaces the log of the cluster that `member` has founded anew.
+  /// Replaces the log of a restored cluster with one that starts from the store of `member`.
   mutating func recordRestore(from member: MemberIndex, _ engine: Engine) {
     let cluster = engine.cluster(of: member)
     guard logs[cluster] != nil else { return }
