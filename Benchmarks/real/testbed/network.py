@@ -81,9 +81,10 @@ class Network:
         print(json.dumps(matrix), file=self._router.stdin, flush=True)
 
     def _delay_and_loss(self, path: Path) -> tuple[float, float]:
-        """Of overlapping faults, the latest delay and the highest loss apply."""
+        """Of overlapping faults, the latest delay and loss apply, but a cut prevails."""
         link = self._plan.links[path]
         faults = [fault for fault in self._faults if path in fault.paths]
         delays = [link.delay] + [fault.delay for fault in faults if fault.delay is not None]
-        losses = [fault.loss for fault in faults if fault.loss is not None]
-        return delays[-1], max(losses, default=link.loss)
+        losses = [link.loss] + [fault.loss for fault in faults if fault.loss is not None]
+        is_cut = any(fault.kind in ("partition", "regionLoss") for fault in faults)
+        return delays[-1], 1 if is_cut else losses[-1]

@@ -51,6 +51,8 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case reconnecting
   /// The cluster has a leader, but the clients' member has not heard from it.
   case unknownLeader
+  /// A partition is over, but the clients' connection still waits for TCP's next retransmission.
+  case clientRetransmission
 }
 
 /// A resource for which work had to queue. These are the `kind` labels of `Metric.queueWait`.

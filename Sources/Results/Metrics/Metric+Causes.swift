@@ -5,6 +5,7 @@ extension Metric {
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact, .addedDelay,
+    .retransmissionWait,
     .lagBy,
   ]
 
@@ -110,6 +111,11 @@ extension Metric {
     [.cluster, .region, .kind, .to], needs: [.load], aggregation: .maximum,
     meaning: "Time for which the running member `to` was cut off from its leader (the `kind` "
       + "memberCutOff) or had not reconnected (reconnecting).")
+  public static let retransmissionWait: Metric = Metric(
+    .distribution, "client.retransmissionWait", "wait for a retransmission", .duration, .lower,
+    [.region], needs: [.load],
+    meaning: "Time for which a successful request or a watch waited until TCP retransmitted on a "
+      + "connection that a cut had stalled.")
   public static let addedDelay: Metric = Metric(
     .distribution, "network.addedDelay", "delay added by a fault", .duration, .lower,
     [.kind, .from, .to],

@@ -53,6 +53,7 @@ extension Engine {
     lostRegions = plan.regions.map { _ in false }
     agenda = Agenda(actorCount: members.count + ownerActors)
     membersNotYetServing = plan.groups.reduce(0) { $0 + $1.members.count { !$0.joinsLater } }
+    openStreams()
   }
 }
 

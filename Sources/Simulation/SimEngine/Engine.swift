@@ -50,6 +50,7 @@ public struct Engine {
   @usableFromInline let emitted: ObservationBuffer = ObservationBuffer()
   var agenda: Agenda<QueuedEvent>
   var packets: PacketPool = PacketPool()
+  var connections: ContiguousArray<HostedConnection> = []
   var proposals: Slab<(command: Command, request: MemberRequestID)> = Slab()
   var networkFaults: NetworkFaults = NetworkFaults()
   /// The number of initial members that have not yet applied an entry.

@@ -51,7 +51,7 @@ public struct EndedRequest: Sendable {
 /// A stage of one attempt at a request.
 public enum RequestStage: Sendable {
   /// The client sent an attempt to `member`, over a link whose median delay is `delay`.
-  case sent(to: MemberIndex, delay: SimDuration)
+  case sent(to: MemberIndex, over: ConnectionID, delay: SimDuration)
   /// The request reached a member, or left the queue of that member's processor.
   case arrived(at: MemberIndex)
   case admitted

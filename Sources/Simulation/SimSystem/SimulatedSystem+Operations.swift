@@ -22,11 +22,32 @@ extension SimulatedSystem {
     case .serverDeadline(let member): context.expireRequests(at: member)
     case .clientDeadline(let load): expireOperations(of: load)
     case .keepAliveTimeout(let load, let member):
-      for id in context.closeIfUnresponsive(load, member) {
-        context.operations[id].abort(.silent)
-        if !context.retryAfterFailure(id) { complete(id, .failed) }
+      for id in context.closeIfUnresponsive(load, member) { abort(id, .silent) }
+    case .heldRequestArrived(let attempt):
+      if let write = context.receiveHeldRequest(attempt) { serveAbandoned(write) }
+    case .heldMessageLost(let attempt):
+      if context.loseHeldMessage(attempt) { abort(attempt.operation, .reset) }
+    case .connectionRetried(let attempt): context.offerRequestAgain(attempt)
+    }
+  }
+
+  /// Ends the current attempt at `id`, whose connection has ended.
+  private mutating func abort(_ id: OperationID, _ failure: RequestFailure) {
+    context.operations[id].abort(failure)
+    if !context.retryAfterFailure(id) { complete(id, .failed) }
+  }
+
+  /// Executes a write whose client has given up. Nobody gets its response.
+  private mutating func serveAbandoned(_ write: HeldWrite) {
+    let id = context.beginServing(write)
+    if let member = context.admit(id), !intercept(id, at: .admitted(member)) {
+      if let command = write.command {
+        engine.propose(command, request: id.request, at: member)
+      } else {
+        context.execute(id, at: member)
       }
     }
+    context.endServing(abandoned: id)
   }
 
   /// Ends the operation `id`, which must be in flight, and returns it to its owner.
@@ -42,6 +63,7 @@ extension SimulatedSystem {
     for id in context.loads[load].deadlines.removeAll() where context.operations.contains(id) {
       complete(id, .abandoned)
     }
+    for connection in context.loads[load].connections { engine.close(connection) }
     context.emit(.clientsLost(load))
   }
 
@@ -63,6 +85,7 @@ extension SimulatedSystem {
       if !intercept(id, at: .timedOut) {
         context.avoidIfUnusable(context.operations[id].member, for: load)
       }
+      context.closeIfDead(connectionOf: id)
       context.operations[id].failure = .deadline
       complete(id, .failed)
     }

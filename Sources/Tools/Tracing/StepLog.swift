@@ -109,7 +109,48 @@ final class StepLog {
     let shape = Diagram.Shape.message(from: from.number, to: to.number)
     let step = add(kind, label, shape, since: sent.nanoseconds, after: cause, wait: wait)
     step.linkDelay = delay(from: from, to: to)
+    let stream = run.engine.stream(from: from, to: to, ofAppends: message.type == .append)
+    if message.type != .snapshot { splitOffStall(of: stream, from: step) }
     return step
+  }
+
+  /// If `connection` has held the latest step, which is a `message`, shows that time as a wait at
+  /// its sender.
+  func splitOffStall(of connection: ConnectionID, from message: TracedStep) {
+    precondition(steps.last === message, "the message is not the latest step")
+    let stall = run.engine.lastStall(of: connection)
+    let released = stall.upperBound.nanoseconds
+    guard stall.contains(SimTime(nanoseconds: message.start)), released <= now,
+      let lane = message.step.shape.lanes.first
+    else { return }
+    var step = Diagram.Step(
+      .retransmissionWait, "waits for TCP to retransmit", .event(lane), start: message.start,
+      end: released)
+    step.importance = .minor
+    let wait = TracedStep(step, cause: message.cause)
+    wait.wait = message.wait
+    steps.insert(wait, at: steps.count - 1)
+    (message.step.start, message.cause) = (released, wait)
+  }
+
+  /// Appends a message for `member` that has waited in a stalled connection since `sent`.
+  @discardableResult func addHeld(_ label: String, from: Int, to member: MemberIndex, sent: Int64)
+    -> TracedStep
+  {
+    let step = add(
+      .held, "\(label) (waits in TCP for \(name(of: member)))", .event(from), since: sent)
+    step.step.end = sent
+    return step
+  }
+
+  /// Appends a message that is held or lost.
+  @discardableResult func add(
+    _ kind: StepKind, _ label: String, _ undelivered: UndeliveredMessage, from: MemberIndex
+  ) -> TracedStep {
+    let (to, sent) = (member(undelivered.message.to), undelivered.sent)
+    return undelivered.isHeld
+      ? addHeld(label, from: from.number, to: to, sent: sent)
+      : addLost(kind, label, from: from.number, to: to.number, sent: sent)
   }
 
   /// Appends a message that left at `sent` and never arrives.
@@ -177,8 +218,8 @@ final class StepLog {
     return chain
   }
 
-  /// Returns the kind and label of a wait of which a member spent the most without a leader, or
-  /// with fsyncs and the wait for its processor; nil for another wait.
+  /// Returns the kind and label of a wait of which a member spent the most without a leader or a
+  /// working connection from it, or with fsyncs and the wait for its processor; nil for another.
   private func reason(forWait period: Range<Int64>, at lane: Int) -> (StepKind, String)? {
     let (member, length) = (MemberIndex(lane), period.upperBound - period.lowerBound)
     let disk = timeInFsync(member, in: period)
@@ -187,8 +228,26 @@ final class StepLog {
       return queued > disk
         ? (.processorWait, "waits for its processor") : (.diskWait, "waits for its disk")
     }
+    if timeWithoutLeaderStream(of: member, in: period) * 2 >= length {
+      return (.retransmissionWait, "waits for TCP to retransmit")
+    }
     let isLeaderless = (leaderless[member]?.overlap(with: period) ?? 0) * 2 >= length
     return isLeaderless ? (.leaderWait, "waits for a leader") : nil
+  }
+
+  /// Returns for how much of `period` the current leader led, but its messages to `member` were in
+  /// a stalled connection.
+  private func timeWithoutLeaderStream(of member: MemberIndex, in period: Range<Int64>) -> Int64 {
+    guard members.contains(member), let leader = run.engine.groups[cluster].leader,
+      leader != member, let elected = run.engine.runtimes[leader].electedAt
+    else { return 0 }
+    let overlaps = [false, true].map { ofAppends -> Int64 in
+      let stream = run.engine.stream(from: leader, to: member, ofAppends: ofAppends)
+      let stall = run.engine.lastStall(of: stream)
+      let start = max(stall.lowerBound.nanoseconds, elected.nanoseconds, period.lowerBound)
+      return min(stall.upperBound.nanoseconds, period.upperBound) - start
+    }
+    return max(0, overlaps[0], overlaps[1])
   }
 
   /// Returns the lane of `member`.
@@ -266,13 +325,19 @@ extension TracedRun {
   }
 }
 
-extension RaftActivity {
-  /// The message that the member never gets, and when it left; nil for other activities.
-  func lostMessage(at now: Int64) -> (message: Message, sent: Int64)? {
-    switch self {
-    case .lost(let message): (message, now)
-    case .missed(let message, let sent): (message, sent.nanoseconds)
-    default: nil
+/// A Raft message that is lost, or that a stalled connection holds.
+struct UndeliveredMessage {
+  let message: Message
+  let sent: Int64
+  let isHeld: Bool
+
+  /// Returns nil if `activity`, which happens `now`, is about no such message.
+  init?(_ activity: RaftActivity, at now: Int64) {
+    switch activity {
+    case .held(let message): (self.message, sent, isHeld) = (message, now, true)
+    case .lost(let message, let time), .missed(let message, let time):
+      (self.message, sent, isHeld) = (message, time.nanoseconds, false)
+    default: return nil
     }
   }
 }

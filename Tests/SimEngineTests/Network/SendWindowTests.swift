@@ -93,11 +93,11 @@ final class SendWindowTests: XCTestCase {
         }
       }
     }
-    network.addLoss(200_000) { source, _ in source.key == 1 }
+    network.setLosses { source, _ in source.key == 1 ? 200_000 : nil }
     let found = late(from: 0)
     XCTAssertTrue((60...140).contains(found[0]), "\(found)")
     XCTAssertEqual(found[1], 0)
-    network.addLoss(-200_000) { source, _ in source.key == 1 }
+    network.setLosses { _, _ in nil }
     XCTAssertEqual(late(from: 1_000), [0, 0])
   }
 }

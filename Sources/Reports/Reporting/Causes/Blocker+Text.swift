@@ -91,7 +91,7 @@ extension Blocker {
     case .slowDisk: ("slow disk", "the slowed-down disk", .faultDiskDelay)
     case .etcdElection: ("etcd election", "the election of an etcd leader\(place)", nil)
     case .reconnecting:
-      ("reconnecting", "etcd members that have not reconnected since the partition\(place)", nil)
+      ("TCP's backoff", "etcd members that wait for TCP's next retransmission\(place)", nil)
     case .oldLog:
       (
         "old logs",

@@ -183,7 +183,15 @@ struct LatencyCauses {
     }
   }
 
+  /// Returns whether the waits for TCP after a cut are at least half of the mean `time` of `split`.
+  private func isRetransmission(_ time: Int64, _ split: WhySplit) -> Bool {
+    let waits = outcome.histogram(.retransmissionWait, filter: Labels(.region, split.region))
+    guard phase == .fault, waits.count > 0 else { return false }
+    return Int128(waits.sum) * 2 >= Int128(time) * Int128(split.count)
+  }
+
   private func causeOfDelay(_ time: Int64, _ split: WhySplit) -> RootCause {
+    if isRetransmission(time, split) { return .retransmission }
     // A message waits on its link, or else for a receiver that is busy.
     let onLink = queue([.linkDelay, .packetLoss, .bandwidth, .window], explaining: time, split)
     var cause = onLink ?? queue(QueueKind.allCases, explaining: time, split) ?? Self.unexplained
@@ -234,6 +242,8 @@ struct LatencyCauses {
     case .leaderDisk: return disk("the WAL fsync on the leader")
     case .followerDisk: return disk("the WAL fsync on the followers")
     case .memberDisk: return disk("the WAL fsync on the member that takes the request")
+    case .noLeader where outcome.total(.elections) == 0 && isRetransmission(time, split):
+      return .retransmission
     case .noLeader:
       return outcome.repeatedElections(in: scope(of: split))
         ?? RootCause(.latency(factor), "the wait for a leader", nil)

@@ -81,7 +81,8 @@ struct MeasuredEvents {
     if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
       return Reason("because the pods of the bad version never become ready")
     }
-    if let cause = causeInMember(of: row) ?? causeInQueue(of: row) {
+    if let cause = causeInMember(of: row) ?? causeInRetransmission(of: row) ?? causeInQueue(of: row)
+    {
       return Reason(cause, in: outcome)
     }
     guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
@@ -127,6 +128,24 @@ struct MeasuredEvents {
     }
     guard row == .catchUp else { return nil }
     return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 4)?.cause
+  }
+
+  /// Returns TCP's retransmission if enough requests or watches have waited long enough for it to
+  /// explain a slowdown; otherwise nil.
+  private func causeInRetransmission(of row: ScoreRow) -> RootCause? {
+    guard !row.isNormal, let figure = card.stated(row), let time = figure.value else { return nil }
+    if row == .watchLongest || row.measured?.quantity == .watch {
+      // An event is also late if its write has waited, in any region.
+      return outcome.histogram(.retransmissionWait).max >= time / 2 ? .retransmission : nil
+    }
+    guard let measured = row.measured, measured.quantity.isRequest,
+      ![.call, .lookup].contains(measured.quantity), let metric = figure.metric
+    else { return nil }
+    let region = figure.filter[.region].map { Labels(.region, $0) } ?? .none
+    let waits = outcome.histogram(.retransmissionWait, filter: region)
+    let all = outcome.histogram(metric, filter: figure.filter, phase: figure.phase)
+    let slowCount = all.count / (measured.isTail ? 100 : 2)
+    return waits.max >= time / 2 && waits.count >= slowCount / 2 ? .retransmission : nil
   }
 
   /// Returns the overload or the queue that was measured in the period of a slowdown, and is large

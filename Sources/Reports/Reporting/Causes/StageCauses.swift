@@ -4,7 +4,7 @@ import FedsimText
 /// Gives the causes behind the stages of one harm of etcd's clients.
 struct StageCauses {
   /// The end of the cause of a member that is cut off, if reconnecting adds to its harm.
-  static let thenReconnects: String = " and must then reconnect"
+  static let thenReconnects: String = " and must then wait for TCP to retransmit"
 
   let facts: ClientExperience
   let scope: CauseScope
@@ -84,6 +84,8 @@ struct StageCauses {
     case .clientCutOff:
       RootCause(.stage(stage), "a partition between the clients and \(member)", nil)
     case .reconnecting: Blocker.reconnecting.part(0, in: outcome).cause
+    case .clientRetransmission:
+      RootCause(.stage(stage), "clients that wait for TCP's next retransmission", nil)
     case .clientTimeout
     where outcome.settings[.keepAlive] != nil && !outcome.hasData(.keepAliveTimeouts):
       RootCause(
@@ -145,4 +147,10 @@ struct StageCauses {
     guard let timeout else { return RootCause(.slowResponses, "slow responses", nil) }
     return RootCause(.slowResponses, "requests that take longer than the clients wait", timeout)
   }
+}
+
+extension RootCause {
+  /// The cause of requests that a cut has delayed, but not failed.
+  static let retransmission: RootCause = RootCause(
+    .blocker(.reconnecting), "messages that TCP holds until it retransmits after the fault", nil)
 }

@@ -130,7 +130,8 @@ extension ScenarioSchema {
           "The regions or members on the other side of the partition. Requires `from`."),
         Key.manual(
           "oneWay", .boolean, default: .bool(false),
-          "Whether the partition drops only the packets sent by the `from` or `isolate` side."),
+          "Whether the partition drops only the packets sent by the `from` or `isolate` side. "
+            + "TCP needs acknowledgments, so etcd's connections stall in both directions."),
         Key.stored(
           "refuse", \.refuses, .boolean,
           "Whether connections between federated clusters are refused instead of silently dropped, "

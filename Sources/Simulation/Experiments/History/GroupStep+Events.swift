@@ -16,8 +16,8 @@ extension GroupStep {
       let event: GroupStep.Event
       switch activity {
       case .stepped(let note): event = .core(note)
-      case .lost(let message): event = .lost(message)
-      case .delivered: return nil
+      case .lost(let message, _): event = .lost(message)
+      case .held, .delivered: return nil
       case .missed(let message, _): event = .missed(message)
       case .crashed: event = .crashed
       case .deferredProposal: event = .intruded("a federation controller writes to the cluster")

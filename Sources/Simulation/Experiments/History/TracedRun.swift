@@ -110,9 +110,11 @@ package final class TracedRun {
       previous?.times.sent != operation.times.sent || previous?.attempts != operation.attempts
     let before = isNewAttempt ? nil : previous
     if isNewAttempt {
-      let member = operation.forwarder ?? operation.member
-      let path = simulation.system.context.loads[operation.load].path(to: member).out
-      pending.append(.request(.sent(to: member, delay: engine.network.medianDelay(of: path))))
+      let (member, load) = (
+        operation.contactedMember, simulation.system.context.loads[operation.load]
+      )
+      let delay = engine.network.medianDelay(of: load.path(to: member).out)
+      pending.append(.request(.sent(to: member, over: load.connection(to: member), delay: delay)))
       isWaitingForReadRound = false
     }
     if operation.times.processed != before?.times.processed ?? .zero {

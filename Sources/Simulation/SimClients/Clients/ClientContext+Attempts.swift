@@ -13,12 +13,6 @@ extension ClientContext {
   private static let retryPause: SimDuration = .milliseconds(25)
   /// The pause before a client dials again after "connection refused" (gRPC's base backoff).
   private static let redialPause: SimDuration = .seconds(1)
-  /// The time after which a client with keepalives closes a connection whose host acknowledges no
-  /// data. gRPC makes the ping timeout, 10 s in an API server, the socket's TCP_USER_TIMEOUT
-  /// (grpc-go, internal/transport/http2_client.go).
-  private static let acknowledgmentTimeout: SimDuration = .seconds(10)
-  /// A longer `keepAlive` stands for TCP's own timeout in a client that sends no pings.
-  private static let longestKeepAlive: SimDuration = .seconds(60)
 
   /// Sends an attempt at the operation `id` to `member`, or to its load's next endpoint.
   public mutating func send(_ id: OperationID, to member: MemberIndex? = nil) {
@@ -37,14 +31,15 @@ extension ClientContext {
       operations[id].failure = .tooLargeToSend
       return schedule(RequestEvent.failureArrived(id), for: load, at: now)
     }
-    if loads[load].plan.keepAlive ?? .seconds(3_600) <= Self.longestKeepAlive,
-      engine.isCut(loads[load].path(to: member))
-    {
-      closeConnection(of: load, to: member, within: Self.acknowledgmentTimeout)
+    transmitRequest(id, bytes: Engine.requestBytes + payload)
+  }
+
+  /// Sends the request of the current attempt at `id`, or leaves it with its stalled connection.
+  @inline(__always) mutating func transmitRequest(_ id: OperationID, bytes: Int) {
+    let (load, member) = (operations[id].load, operations[id].member)
+    guard let arrival = transmit(bytes: bytes, of: id, with: member, .out) else {
+      return holdRequest(id, bytes: bytes)
     }
-    let path = loads[load].path(to: member).out
-    guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .client)
-    else { return }
     let delivery = loads[load].requestHop.delivery(of: arrival)
     schedule(RequestEvent.requestArrived(id), for: member, at: delivery)
   }

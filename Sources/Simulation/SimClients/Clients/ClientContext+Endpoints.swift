@@ -32,6 +32,7 @@ extension ClientContext {
 
   public func canConnect(_ load: LoadIndex, to member: MemberIndex) -> Bool {
     engine.isServing(member) && !engine.isCut(loads[load].path(to: member))
+      && !engine.isStalled(loads[load].connection(to: member))
   }
 
   /// Makes `load` avoid `member` after a failed request, if its policy finds the member unusable.
@@ -73,53 +74,6 @@ extension ClientContext {
     return loads[load].endpoints.members.contains { other in
       canConnect(load, to: other) && engine.members[other].knownLeader != .none
         && !engine.members[other].node.isLearner
-    }
-  }
-
-  /// Starts or cancels the keepalive timeouts of all connections after a fault has begun or ended.
-  public mutating func updateKeepAliveTimeouts() {
-    for load in loads.indices {
-      guard let timeout = loads[load].plan.keepAlive else { continue }
-      for member in loads[load].members {
-        if engine.runtimes[member].isPaused || engine.isCut(loads[load].path(to: member)) {
-          closeConnection(of: load, to: member, within: timeout)
-        } else {
-          loads[load].connectionCloses[member] = nil
-        }
-      }
-    }
-  }
-
-  /// Closes the connection from `load` to `member` after `timeout`, unless it closes earlier or the
-  /// member responds again.
-  mutating func closeConnection(
-    of load: LoadIndex, to member: MemberIndex, within timeout: SimDuration
-  ) {
-    guard now + timeout < loads[load].connectionCloses[member]?.time ?? .distantFuture else {
-      return
-    }
-    loads[load].connectionCloses[member] = (now + timeout, timeout)
-    schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
-  }
-
-  /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
-  private func isKeepAlivePending(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
-    loads[load].connectionCloses[member].map { now < $0.time } ?? false
-  }
-
-  /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
-  /// operations that were waiting on it, oldest first.
-  public mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex)
-    -> [OperationID]
-  {
-    guard let close = loads[load].connectionCloses[member], close.time == now else { return [] }
-    if close.timeout == loads[load].plan.keepAlive {
-      let labels = engine.plan.labels(region: loads[load].plan.region)
-      engine.emit(.count(.keepAliveTimeouts, labels, 1))
-    }
-    loads[load].endpoints.failed(member, at: engine.now)
-    return loads[load].deadlines.all.filter {
-      operations.member(serving: $0) == member && !operations[$0].kind.namesService
     }
   }
 }

@@ -73,6 +73,9 @@ extension ClientContext {
   public mutating func remove(_ id: OperationID, _ outcome: OperationOutcome) -> Operation {
     let operation = operations.remove(id)
     if outcome == .succeeded { updateSession(with: operation) }
+    if outcome == .succeeded, engine.disruptions.lastRetransmission > operation.intended {
+      measureRetransmissionWait(of: operation)
+    }
     let update = operation.kind == .update ? updates.take(id) : nil
     emit(.operationEnded(id, index: endedOperations.count, outcome, update))
     endedOperations.append(operation)

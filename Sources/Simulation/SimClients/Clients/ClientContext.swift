@@ -31,6 +31,8 @@ public struct ClientContext {
   public var operations: OperationTable = OperationTable()
   /// The guarded updates in flight. Never iterated.
   public var updates: [OperationID: GuardedUpdate] = [:]
+  /// The writes that stalled connections hold. Never iterated.
+  public var heldWrites: [OperationID: HeldWrite] = [:]
   /// The acknowledged versions that each member of the only cluster lacks; nil if there are several
   /// clusters or no read can be stale.
   var memberLedger: StalenessLedger?
@@ -118,14 +120,22 @@ public enum RequestEvent: EventPayload {
   case clientDeadline(LoadIndex)
   /// A load's keepalive pings to a member may have gone unanswered for too long.
   case keepAliveTimeout(LoadIndex, MemberIndex)
+  /// A request that its connection had held reached the member's host.
+  case heldRequestArrived(AttemptID)
+  /// A connection ended while it held the request or the response.
+  case heldMessageLost(AttemptID)
+  /// A connection that was too full for the request has retransmitted.
+  case connectionRetried(AttemptID)
 
-  /// The operation that the event is about; nil if it concerns none in particular.
+  /// The operation that the event needs to be in flight; nil if it needs none.
   public var operation: OperationID? {
     switch self {
     case .retry(let id), .requestArrived(let id), .requestProcessed(let id), .responseReady(let id),
       .forwardedResponseArrived(let id, _), .responseArrived(let id), .failureArrived(let id):
       id
-    case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline, .keepAliveTimeout: nil
+    case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline, .keepAliveTimeout,
+      .heldRequestArrived, .heldMessageLost, .connectionRetried:
+      nil
     }
   }
 
@@ -143,6 +153,9 @@ public enum RequestEvent: EventPayload {
     case .retry: 35
     case .responseReady: 38
     case .keepAliveTimeout: 39
+    case .heldRequestArrived: 42
+    case .heldMessageLost: 43
+    case .connectionRetried: 44
     }
   }
 }

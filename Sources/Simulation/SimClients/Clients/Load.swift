@@ -28,6 +28,7 @@ public struct Load: Sendable {
   /// The members to which the clients have paths: a contiguous, ascending range.
   public let members: [MemberIndex]
   private let paths: [RoundTripPath]
+  public let connections: [ConnectionID]
   /// The delays that hosts add to requests at a member and to responses at a client.
   public var requestHop: Hop
   public var responseHop: Hop
@@ -95,6 +96,7 @@ public struct Load: Sendable {
     timeout = attemptTimeout * Int64(hasCalls ? 1 + plan.retries : 1)
     members = usable.ordered().flatMap { groups[$0].members }
     paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }
+    connections = zip(paths, members).map { engine.openConnection(over: $0, to: $1) }
     endpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)
     for member in members where joinsLater(member) || standbys.contains(member) {
       endpoints.disable(member)
@@ -119,6 +121,10 @@ public struct Load: Sendable {
 
   public func path(to member: MemberIndex) -> RoundTripPath {
     paths[member.number - members[0].number]
+  }
+
+  public func connection(to member: MemberIndex) -> ConnectionID {
+    connections[member.number - members[0].number]
   }
 
   /// Returns whether the clients go down when `region` is lost.

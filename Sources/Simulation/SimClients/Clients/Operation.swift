@@ -14,6 +14,13 @@ public struct OperationID: Hashable, Sendable, BitwiseCopyable {
   public var request: MemberRequestID { MemberRequestID(UInt64(generation) << 32 | UInt64(slot)) }
 }
 
+/// Identifies one attempt at an operation.
+public struct AttemptID: Sendable, BitwiseCopyable {
+  public let operation: OperationID
+  /// The time at which its client sent it.
+  let sent: SimTime
+}
+
 public enum OperationOutcome: Sendable {
   case succeeded, failed
   /// The client was lost with its region, so the operation counts as neither.
@@ -35,6 +42,8 @@ public struct Operation: Sendable {
   /// The number of requests of a chain that are still to follow the current one.
   public var requestsLeft: UInt16 = 0
   public var attempts: UInt8 = 1
+  /// Whether this is a write that a member serves after its client has given up.
+  var isGivenUp: Bool = false
 
   /// The member that serves the current attempt.
   public var member: MemberIndex = MemberIndex(0)
@@ -60,6 +69,9 @@ public struct Operation: Sendable {
   var observedVersion: UInt32 = 0
   /// Whether a member was found to have an older version than `sessionVersion`.
   var isBehindSession: Bool = false
+
+  /// The member to which the client has sent the current attempt.
+  public var contactedMember: MemberIndex { forwarder ?? member }
 
   /// Resets the state of the previous attempt, for a new one that leaves for `member` at `now`.
   public mutating func beginAttempt(at member: MemberIndex, _ now: SimTime) {
@@ -114,6 +126,16 @@ public struct OperationTable: Sendable {
   /// Returns whether the operation `id`, which begins at `due`, is in flight.
   public func contains(_ id: OperationID, due: SimTime) -> Bool {
     id.slot < operations.count && contains(id) && self[id].intended == due
+  }
+
+  /// Returns the current attempt at `id`, which must be in flight.
+  func attempt(at id: OperationID) -> AttemptID {
+    AttemptID(operation: id, sent: self[id].times.sent)
+  }
+
+  /// Returns whether `attempt` is the latest at an operation that is in flight.
+  func isCurrent(_ attempt: AttemptID) -> Bool {
+    contains(attempt.operation) && self[attempt.operation].times.sent == attempt.sent
   }
 
   /// Accesses the operation `id`, which must be in flight.

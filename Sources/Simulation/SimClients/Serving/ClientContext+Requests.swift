@@ -197,7 +197,11 @@ extension ClientContext {
     (operations[id].forwarder, operations[id].member) = (member, target)
     guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .forward)
     else { return }
-    schedule(RequestEvent.requestArrived(id), for: target, at: arrival)
+    guard operations[id].isGivenUp else {
+      return schedule(RequestEvent.requestArrived(id), for: target, at: arrival)
+    }
+    heldWrites[id] = HeldWrite(operation: operations[id])
+    schedule(RequestEvent.heldRequestArrived(operations.attempt(at: id)), for: target, at: arrival)
   }
 
   /// Records the time for the client writes that `member` is about to forward to its leader.

@@ -147,11 +147,10 @@ extension ClientContext {
     _ id: OperationID, from member: MemberIndex, bytes: Int, isFailure: Bool
   ) {
     let (load, isBulk) = (operations[id].load, bytes > Self.largestOrderedResponse)
-    let path = loads[load].path(to: member).back
-    guard let arrival = engine.send(bytes: bytes, on: path, as: .client, isBulk: isBulk) else {
-      return
-    }
     let event: RequestEvent = isFailure ? .failureArrived(id) : .responseArrived(id)
+    guard let arrival = transmit(bytes: bytes, of: id, with: member, .back, isBulk: isBulk) else {
+      return holdResponse(event, to: id, from: member, bytes: bytes)
+    }
     schedule(event, for: load, at: loads[load].responseHop.delivery(of: arrival))
   }
 

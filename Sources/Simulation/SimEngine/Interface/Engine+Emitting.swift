@@ -47,8 +47,10 @@ public enum EngineObservation: Sendable {
 /// An input of one member's Raft node, or the loss of one.
 public enum RaftActivity: Sendable {
   case stepped(CoreNote)
+  /// A stalled connection holds a message to the member, which is delivered or lost later.
+  case held(Message)
   /// The network lost a message to the member.
-  case lost(Message)
+  case lost(Message, sent: SimTime)
   /// A message that left its sender at `sent` is about to be passed to the Raft node. Its `from`
   /// is the last hop, also for a request that a former leader has passed on.
   case delivered(Message, sent: SimTime)

@@ -15,6 +15,8 @@ public struct Disruptions: Sendable {
   var lastAlarmChange: SimTime?
   /// The time at which the last partition healed or the last lost region came back.
   public internal(set) var lastHeal: SimTime = .beforeRun
+  /// The latest time at which a retransmission ended the stall of any connection.
+  public internal(set) var lastRetransmission: SimTime = .zero
   /// For each region, the number of active faults, and of those that can make members unreachable.
   /// Never iterated.
   var activeFaults: [Int: (all: Int, outages: Int)] = [:]
@@ -102,14 +104,16 @@ extension Engine {
     func isAffected(_ station: Station) -> Bool {
       station.region == region && !survivors.contains(station.key)
     }
-    network.setCut(isLost, at: now, restartsHosts: true) { isAffected($0) || isAffected($1) }
+    network.setCut(isLost, at: now) { isAffected($0) || isAffected($1) }
+    updateConnections()
   }
 
   /// Disconnects the machine of `member`, or connects it again. The caller stops or starts it.
   public mutating func setMachine(of member: MemberIndex, isLost: Bool) {
     let key = runtimes[member].station.key
     if !isLost { disruptions.lastHeal = now }
-    network.setCut(isLost, at: now, restartsHosts: true) { $0.key == key || $1.key == key }
+    network.setCut(isLost, at: now) { $0.key == key || $1.key == key }
+    updateConnections()
   }
 
   /// Begins or ends `plan.faults[index]`, which must be a partition or change delay or loss.
@@ -118,6 +122,7 @@ extension Engine {
     case .partition(let from, let to, let bothWays):
       let paths = pathFilter(from: from, to: to, bothWays: bothWays)
       network.setCut(begins, at: now, where: paths.contains)
+      updateConnections()
       for cluster in groups.indices { updateReachableLeader(of: cluster) }
       if begins, plan.faults[index].refuses { networkFaults.refusals.append((index, paths)) }
       if begins { return networkFaults.partitions.append(index) }
@@ -125,20 +130,42 @@ extension Engine {
       networkFaults.refusals.removeAll { $0.fault == index }
       disruptions.lastHeal = now
       for member in members.indices { beginCatchUp(of: member, since: now) }
-    case .memberLoss(let from, let to, let loss, let bothWays):
-      let paths = pathFilter(from: from, to: to, bothWays: bothWays)
-      network.addLoss(begins ? loss : -loss, where: paths.contains)
+    case .memberLoss:
+      recordLinkChange(index, begins: begins)
+      updateLosses()
     case .linkDelay(let from, let to, _, let bothWays),
       .linkLoss(let from, let to, _, let bothWays):
-      if networkFaults.originalLinks.isEmpty { networkFaults.originalLinks = network.links }
-      networkFaults.linkChanges.removeAll { $0 == index }
-      if begins { networkFaults.linkChanges.append(index) }
+      recordLinkChange(index, begins: begins)
       updateLink(from: from, to: to)
       if bothWays { updateLink(from: to, to: from) }
+      updateLosses()
     case .crash, .regionLoss, .pause, .slowDisk, .transferLeader, .endpoints, .overreach,
       .kubernetes:
       preconditionFailure("fault \(index) is not a network fault")
     }
+  }
+
+  private mutating func recordLinkChange(_ index: Int, begins: Bool) {
+    if networkFaults.originalLinks.isEmpty { networkFaults.originalLinks = network.links }
+    networkFaults.linkChanges.removeAll { $0 == index }
+    if begins { networkFaults.linkChanges.append(index) }
+  }
+
+  /// Gives each path the loss of the latest fault that names its members or its regions.
+  private mutating func updateLosses() {
+    var losses: [(paths: PathFilter, loss: Int64)] = []
+    for index in networkFaults.linkChanges {
+      let kind = plan.faults[index].kind
+      if case .memberLoss(let from, let to, let loss, let both) = kind {
+        losses.append((pathFilter(from: from, to: to, bothWays: both), loss))
+      } else if case .linkLoss(let from, let to, let loss, let both) = kind {
+        losses.append((pathFilter(from: [.region(from)], to: [.region(to)], bothWays: both), loss))
+      }
+    }
+    network.setLosses { source, target in
+      losses.last { $0.paths.contains(from: source, to: target) }?.loss
+    }
+    updateConnections()
   }
 
   /// Sets the delay and loss of a link. If several faults change it, the latest one wins.

@@ -30,6 +30,7 @@ extension Engine {
     runtimes[member].isHostDown = !hostSurvives
     runtimes[member].pauseCount = 0
     clearLeader(member)
+    endConnections(of: member)
     for case .member(_, let event) in runtimes[member].deferred {
       if let slot = event.packetSlot { dropPacket(slot, at: member) }
     }
@@ -67,7 +68,6 @@ extension Engine {
     }
     (runtimes[member].nextOptions, runtimes[member].upSince) = (nil, now)
     runtimes[member].hasReadRetry = false
-    network.redial(runtimes[member].station, at: now)
     emitTimeline(.restart, member)
     updateReachableLeader(of: cluster)
     emitSample(.startUp, member, now - runtimes[member].launchedAt)

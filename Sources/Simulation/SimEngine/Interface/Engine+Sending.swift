@@ -8,6 +8,8 @@ public struct TrafficKind: Hashable, Sendable {
 
   /// Messages between the members of one cluster.
   @inlinable public static var raft: TrafficKind { TrafficKind(index: 0) }
+  /// The requests of clients, and their responses.
+  @inlinable public static var client: TrafficKind { TrafficKind(index: 1) }
 }
 
 /// The messages and bytes sent between regions. A link's index is `from * regionCount + to`.
@@ -45,12 +47,20 @@ extension Engine {
     return arrival
   }
 
+  /// Sends `bytes` that a connection has held. Returns when they arrive, or nil if they are lost.
+  mutating func sendBacklog(bytes: Int, on path: PathID, as kind: TrafficKind) -> SimTime? {
+    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
+    let outcome = network.send(on: path, bytes: bytes, isBacklog: true, at: now)
+    guard case .arrives(let arrival) = outcome else { return nil }
+    return arrival
+  }
+
   /// Sends `bytes` from one member to another of its cluster, over the connection that carries
-  /// heartbeats. Returns when they reach the receiving process, or nil if they are lost.
+  /// heartbeats. Returns when they reach the receiving process, or nil if they have not left.
   public mutating func send(bytes: Int, from member: MemberIndex, to peer: MemberIndex) -> SimTime?
   {
     let position = position(of: peer)
-    guard let arrival = send(bytes: bytes, on: runtimes[member].toPeer[position], as: .raft)
+    guard let arrival = send(bytes: bytes, over: stream(from: member, to: peer), .out)
     else { return nil }
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }

@@ -12,9 +12,9 @@ extension Engine {
     -> DowntimeStage?
   {
     guard reaches(member, from: leader) else { return .memberCutOff }
-    guard disruptions.lastHeal > .zero else { return nil }
-    let canCommit = hasQuorum(leader) { isConnected($0, to: leader) }
-    return canCommit && isConnected(member, to: leader) ? nil : .reconnecting
+    guard disruptions.hasOccurred else { return nil }
+    let canCommit = hasQuorum(leader) { isReplicating(to: $0, from: leader) }
+    return canCommit && isReplicating(to: member, from: leader) ? nil : .reconnecting
   }
 
   /// Returns why no member of `cluster` could win an election now; nil if one could.
@@ -30,7 +30,7 @@ extension Engine {
     guard let old = groups[cluster].leader, isRunning(old), !groups[cluster].plan.checkQuorum else {
       return nil
     }
-    let allFollow = connected.allSatisfy { !network.isCut(runtimes[old].toPeer[position(of: $0)]) }
+    let allFollow = connected.allSatisfy { isFlowing(stream(from: old, to: $0)) }
     return allFollow ? .staleLeader : nil
   }
 
@@ -49,8 +49,15 @@ extension Engine {
   private func isConnected(_ peer: MemberIndex, to member: MemberIndex) -> Bool {
     guard peer != member else { return true }
     return reaches(peer, from: member)
-      && !network.isReconnecting(runtimes[member].toPeer[position(of: peer)], at: now)
-      && !network.isReconnecting(runtimes[peer].toPeer[position(of: member)], at: now)
+      && !isBackingOff(stream(from: member, to: peer))
+      && !isBackingOff(stream(from: peer, to: member))
+  }
+
+  /// Returns whether `leader` is connected to `peer`, and its stream of appends works too.
+  private func isReplicating(to peer: MemberIndex, from leader: MemberIndex) -> Bool {
+    guard peer != leader else { return true }
+    return isConnected(peer, to: leader)
+      && !isBackingOff(stream(from: leader, to: peer, ofAppends: true))
   }
 
   /// Returns whether the log of `candidate` is at least as new as that of `voter` (Raft §5.4.1).

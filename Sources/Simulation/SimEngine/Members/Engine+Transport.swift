@@ -49,16 +49,14 @@ extension Engine {
       isAppend: type == .append, at: now)
     let furtherEntries = outgoing.message.furtherUncommittedEntries
     total += messageWork(in: cluster, isBuffered: isBuffered, furtherEntries: furtherEntries)
-    guard
-      let delivery = type == .append
-        ? sendAppend(bytes: bytes, from: member, toPosition: position)
-        : send(bytes: bytes, on: runtimes[member].toPeer[position], as: .raft)
-          .map({ runtimes[member].toPeerHops[position].delivery(ofRaftMessage: $0) })
-    else { return trace(target, .lost(outgoing.message)) }
     let slot = packets.insert(&outgoing, from: member, sent: now)
     packets[slot].header.isBuffered = isBuffered
     packets[slot].header.furtherEntries = furtherEntries
-    schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
+    let stream = stream(from: member, to: target, ofAppends: type == .append)
+    guard let arrival = send(bytes: bytes, over: stream, .out) else {
+      return holdPacket(slot, bytes: bytes, in: stream)
+    }
+    schedulePacket(slot, bytes: bytes, to: target, arriving: arrival)
   }
 
   /// Returns the processor time to send or to receive a message.
@@ -66,7 +64,7 @@ extension Engine {
   /// A leader sends each new entry in an append of its own, and combines them when its window is
   /// full. An entry is assumed to cost the same in both cases, because a stream encodes little more
   /// than the entries of consecutive appends (rafthttp/msgappv2_codec.go). The committed entries
-  /// with which a follower catches up are charged only by their size, in `sendAppend`.
+  /// with which a follower catches up are charged only by their size, in `schedulePacket`.
   @inline(__always) private func messageWork(
     in cluster: ClusterID, isBuffered: Bool, furtherEntries: Int64
   ) -> SimDuration {
@@ -75,32 +73,54 @@ extension Engine {
     return (isBuffered ? buffered : whole) + buffered * furtherEntries
   }
 
-  /// Sends log entries over their own connection, and returns when the peer has decoded them. If
-  /// they are lost on a connection that is broken or has been silent for 5 s, the next tick reports
-  /// the peer as unreachable (rafthttp, ReportUnreachable).
-  private mutating func sendAppend(
-    bytes: Int, from member: MemberIndex, toPosition position: Int
-  ) -> SimTime? {
-    let path = runtimes[member].appendsToPeer[position]
-    if let arrival = send(bytes: bytes, on: path, as: .raft) {
-      let work = groups[cluster(of: member)].plan.machine.message(carrying: bytes)
-      return runtimes[member].toPeerHops[position].delivery(ofAppend: arrival, work: work)
+  /// Schedules the packet in `slot` for the time at which the process of `target` has decoded it.
+  @inline(__always) mutating func schedulePacket(
+    _ slot: UInt32, bytes: Int, to target: MemberIndex, arriving arrival: SimTime
+  ) {
+    let (sender, position) = (packets[slot].sender, position(of: target))
+    let delivery: SimTime
+    if packets[slot].header.isAppend {
+      let work = groups[cluster(of: sender)].plan.machine.message(carrying: bytes)
+      delivery = runtimes[sender].toPeerHops[position].delivery(ofAppend: arrival, work: work)
+    } else {
+      delivery = runtimes[sender].toPeerHops[position].delivery(ofRaftMessage: arrival)
     }
-    let peer = MemberID(position: position)
+    schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
+  }
+
+  @inline(never) private mutating func holdPacket(
+    _ slot: UInt32, bytes: Int, in stream: ConnectionID
+  ) {
+    let target = connections[stream].member
+    guard hold(HeldMessage(content: .raft(packet: slot), bytes: bytes), in: stream) else {
+      return losePacket(slot, to: target)
+    }
+    trace(target, .held(packets[slot].outgoing.message))
+  }
+
+  /// Discards a packet that will never reach `target`. If it is an append whose connection is
+  /// broken or has been silent for 5 s, the sender's next tick reports the peer as unreachable
+  /// (rafthttp, ReportUnreachable).
+  mutating func losePacket(_ slot: UInt32, to target: MemberIndex) {
+    let (sender, sent) = (packets[slot].sender, packets[slot].sent)
+    let isAppend = packets[slot].header.isAppend
+    trace(target, .lost(packets[slot].outgoing.message, sent: sent))
+    packets.free(slot)
+    guard isAppend, members[sender].isUp else { return }
+    let path = runtimes[sender].appendsToPeer[position(of: target)]
+    let peer = MemberID(position: position(of: target))
     if network.timeSinceCut(of: path, at: now) ?? .seconds(5) >= .seconds(5),
-      !runtimes[member].unreachablePeers.contains(peer)
+      !runtimes[sender].unreachablePeers.contains(peer)
     {
-      runtimes[member].unreachablePeers.append(peer)
+      runtimes[sender].unreachablePeers.append(peer)
     }
-    return nil
   }
 
   mutating func receivePacket(_ slot: UInt32, at member: MemberIndex) {
     let header = packets[slot].peek()
     digest.combine(header.digestWord)
     if header.isSnapshot, !acceptSnapshot(slot, at: member) {
-      let message = takeMessage(slot)
-      return trace(member, .lost(message))
+      return losePacket(slot, to: member)
     }
     guard members[member].isUp else {
       return refuseAppend(dropPacket(slot, at: member), at: member)
@@ -176,7 +196,7 @@ extension Engine {
     let position = position(of: target)
     let path = runtimes[member].toPeer[position]
     guard let arrival = send(bytes: bytes, on: path, as: .raft, isBulk: true) else {
-      trace(target, .lost(snapshot.message))
+      trace(target, .lost(snapshot.message, sent: now))
       let report = MemberTimer.snapshotReported(position: Int16(position), succeeded: false)
       let timeout = groups[cluster(of: member)].plan.peerDialTimeout
       return schedule(timer: report, for: member, at: now + timeout, .message)
@@ -193,7 +213,7 @@ extension Engine {
     let packet = packets[slot]
     let (cluster, position) = (cluster(of: target), position(of: target))
     let sender = groups[cluster].member(of: packet.outgoing.message.from)
-    let isCut = network.isCut(runtimes[sender].toPeer[position])
+    let isCut = connections[stream(from: sender, to: target)].tcp.isCut
     let isSameProcess = isUp(target, incarnation: packet.incarnations.target)
     let back = runtimes[target].toPeer[self.position(of: sender)]
     let isAnswered = !isCut && !network.isCut(back)
@@ -213,17 +233,5 @@ extension Message {
     guard type == .append, entries.count > 1 else { return 0 }
     let committed = max(0, Int64(commit.rawValue) - Int64(index.rawValue))
     return max(0, Int64(entries.count) - committed - 1)
-  }
-}
-
-extension GroupPlan {
-  /// The time for which etcd tries to connect to a peer (server/config/config.go, PeerDialTimeout).
-  var peerDialTimeout: SimDuration { .seconds(1) + electionTimeout }
-
-  /// How the members reconnect. etcd 3.4 closes a peer connection after 5 s without data (rafthttp,
-  /// ConnReadTimeout). From 3.5 on, that timeout is set on a dialer that net/http ignores
-  /// (client/pkg/transport/timeout_transport.go), which leaves TCP's ten keepalive periods of 30 s.
-  var peerRedial: Redial {
-    Redial(attempt: peerDialTimeout, patience: .seconds(version.minor < 5 ? 5 : 300))
   }
 }

@@ -12,6 +12,7 @@ enum QueuedEvent: Sendable {
     case .member(_, .compaction): 8
     case .member(_, .proposal): 16
     case .member(_, .databaseOpened): 33
+    case .member(_, .connectionTimer): 41
     case .member(_, .timer(let timer, _)):
       switch timer {
       case .syncCompleted: 2
@@ -38,6 +39,8 @@ enum MemberEvent: Sendable {
   /// The periodic compaction of the member's cluster is due.
   case compaction
   case databaseOpened
+  /// The timer of a connection to the member fired. It belongs to a host, and ignores a pause.
+  case connectionTimer(ConnectionID)
   /// A timer of the process with `incarnation` fired. A restart cancels it.
   case timer(MemberTimer, incarnation: UInt32)
 

@@ -66,16 +66,19 @@ public struct Network: Sendable {
     var lastArrival = SimTime.zero
     /// The number of faults that currently cut the path.
     var cuts = 0
-    /// The start of the current cut, and the time from which packets pass again after it.
+    /// The start of the current cut.
     var cutSince = SimTime.zero
-    var passesFrom = SimTime.zero
-    /// The model of reconnecting after a cut; nil if packets pass as soon as the cut ends.
-    var redial: Redial?
-    /// Packets lost beyond those of its link, in parts per million.
+    /// Whether the connection that uses the path cannot send.
+    var isBlocked: Bool = false
+    /// Whether the path drops messages while its `buffer` is full.
+    var hasSendBuffer: Bool
+    /// The path's packet loss minus that of its link, in parts per million.
     var extraLoss: Int64 = 0
     var recovery = LossRecovery()
     var window = TCPWindow()
-    /// The queue of unsent messages. Only long-lived connections, which have a `redial`, use it.
+    /// The window that applies instead for a while after a retransmission timeout.
+    var afterTimeout: TimeoutRecovery?
+    /// The queue of unsent messages.
     var buffer = SendBuffer()
   }
 
@@ -90,11 +93,10 @@ public struct Network: Sendable {
     congestion = Congestion(linkCount: links.count)
   }
 
-  /// Opens a one-way path from `source` to `target`. With `redial`, it is a
-  /// long-lived connection that must reconnect after a long partition. `isAlwaysOpen` disables TCP
-  /// slow start.
+  /// Opens a one-way path from `source` to `target`. One that `hasSendBuffer` limits its queue of
+  /// unsent messages. `isAlwaysOpen` disables TCP slow start.
   public mutating func open(
-    from source: Station, to target: Station, redial: Redial? = nil,
+    from source: Station, to target: Station, hasSendBuffer: Bool = false,
     isAlwaysOpen: Bool = false
   ) -> PathID {
     streams.append(
@@ -104,7 +106,7 @@ public struct Network: Sendable {
         drawing: streams.count,
         latency: Draws(seed: seed, .networkLatency, source.key, target.key),
         loss: Draws(seed: seed, .networkLoss, source.key, target.key),
-        redial: redial, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
+        hasSendBuffer: hasSendBuffer, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
     )
     return PathID(streams.count - 1)
   }
@@ -129,21 +131,25 @@ public struct Network: Sendable {
 
   /// Sends `bytes` on path `id` and returns whether and when they arrive. `bytes` may be the total
   /// of one message that is sent on several `connections`. A message that `isAlone` on a connection
-  /// of its own neither waits for the lost packets of others, nor holds up later ones.
+  /// of its own neither waits for the lost packets of others, nor holds up later ones. One that
+  /// `isBacklog` has been held by its connection, and has its place in the send buffer.
   public mutating func send(
-    on id: PathID, bytes: Int, connections: Int = 1, isAlone: Bool = false, at now: SimTime
+    on id: PathID, bytes: Int, connections: Int = 1, isAlone: Bool = false, isBacklog: Bool = false,
+    at now: SimTime
   ) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
     traffic[link].packets += 1
     traffic[link].bytes += Int64(bytes)
-    if streams[i].cuts > 0 || streams[i].passesFrom > now { return .lost }
-    if !streams[i].buffer.isEmpty, !streams[i].buffer.hasRoom(at: now) { return .lost }
+    if streams[i].cuts > 0 { return .lost }
+    if !isBacklog, isSendBufferFull(id, at: now) { return .lost }
     // On a clear path, a message can share the stream of the others without a difference.
     let isSeparate = isAlone && !isClear(id, within: .milliseconds(200), at: now)
     if isSeparate { streams[i].recovery = LossRecovery() }
     var departure = now
-    if let window = links[link].window, !isSeparate {
+    if streams[i].afterTimeout != nil, let wait = waitAfterTimeout(of: i, bytes: bytes, at: now) {
+      departure = now + wait
+    } else if let window = links[link].window, !isSeparate {
       departure =
         now
         + streams[i].window.wait(
@@ -163,7 +169,7 @@ public struct Network: Sendable {
       departure = max(departure, links[link].busyUntil) + length
       links[link].busyUntil = departure
     }
-    if departure > now, streams[i].redial != nil { streams[i].buffer.append(leavingAt: departure) }
+    if departure > now, streams[i].hasSendBuffer { streams[i].buffer.append(leavingAt: departure) }
     var arrival = departure + sampleDelay(ofStream: i)
     if links[link].lossPartsPerMillion + streams[i].extraLoss > 0 {
       guard let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now) else { return .lost }
@@ -175,6 +181,32 @@ public struct Network: Sendable {
       streams[i].lastArrival = arrival
     }
     return .arrives(at: arrival)
+  }
+
+  /// Shrinks the congestion window of path `id` after a retransmission timeout.
+  mutating func beginRecovery(of id: PathID, at now: SimTime) {
+    let i = Int(id.index)
+    let limit = links[streams[i].link].window ?? .max
+    streams[i].afterTimeout = TimeoutRecovery(
+      earlierWindow: streams[i].window.reached, limit: limit, at: now)
+  }
+
+  /// Forgets that timeout, because a new connection takes over the path.
+  mutating func endRecovery(of id: PathID) { streams[Int(id.index)].afterTimeout = nil }
+
+  /// Returns the wait of a message on stream `i`; nil if its recovery from a timeout is over.
+  private mutating func waitAfterTimeout(of i: Int, bytes: Int, at now: SimTime) -> SimDuration? {
+    guard var recovery = streams[i].afterTimeout.take(), !recovery.isOver(at: now) else {
+      return nil
+    }
+    let wait = recovery.wait(bytes: bytes, roundTrip: roundTrip(ofStream: i), at: now)
+    streams[i].afterTimeout = recovery
+    congestion.record(wait, by: .slowStart, on: streams[i].link, at: now)
+    return wait
+  }
+
+  @inline(__always) mutating func isSendBufferFull(_ id: PathID, at now: SimTime) -> Bool {
+    !streams[Int(id.index)].buffer.isEmpty && !streams[Int(id.index)].buffer.hasRoom(at: now)
   }
 
   /// Returns the delay that retransmissions add to a packet on stream `i`; nil if it never arrives.
@@ -269,9 +301,24 @@ public struct Network: Sendable {
   /// Whether a fault cuts the stream now.
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
-  /// Whether the stream still waits for TCP to restore it after a cut.
-  func isReconnecting(_ id: PathID, at now: SimTime) -> Bool {
-    streams[Int(id.index)].passesFrom > now
+  func source(of id: PathID) -> Station { streams[Int(id.index)].source }
+
+  func roundTrip(of id: PathID) -> SimDuration { roundTrip(ofStream: Int(id.index)) }
+
+  /// Returns whether both `paths` use links in `tcp` mode.
+  func isReliable(_ paths: RoundTripPath) -> Bool {
+    [paths.out, paths.back].allSatisfy { links[streams[Int($0.index)].link].isReliable }
+  }
+
+  /// Records whether the connection that uses path `id` is unable to send.
+  mutating func setBlocked(_ isBlocked: Bool, _ id: PathID) {
+    streams[Int(id.index)].isBlocked = isBlocked
+  }
+
+  /// Records a connection's wait for its next retransmission, if packet loss on `id` causes it.
+  mutating func recordStall(of id: PathID, until end: SimTime, at now: SimTime) {
+    guard !isCut(id), dropsEverything(id) else { return }
+    congestion.record(end - now, by: .loss, on: streams[Int(id.index)].link, at: now)
   }
 
   /// Whether the stream is cut, or loses every packet.
@@ -282,7 +329,7 @@ public struct Network: Sendable {
   /// Returns whether path `id` passes all packets at `now`, and none is more than `slack` late.
   func isClear(_ id: PathID, within slack: SimDuration, at now: SimTime) -> Bool {
     let i = Int(id.index)
-    return !isCut(id) && streams[i].passesFrom <= now && lossPartsPerMillion(ofStream: i) == 0
+    return !isCut(id) && !streams[i].isBlocked && lossPartsPerMillion(ofStream: i) == 0
       && streams[i].lastArrival <= now + medianDelay(of: id) + slack
   }
 
@@ -292,42 +339,22 @@ public struct Network: Sendable {
     traffic[streams[Int(id.index)].link].bytes += Int64(bytes)
   }
 
-  /// Cuts every path for which `affects` returns true, or undoes one such cut. `restartsHosts` says
-  /// that a host restarts when the cut ends, and so reconnects immediately.
+  /// Cuts every path for which `affects` returns true, or undoes one such cut.
   public mutating func setCut(
-    _ isCut: Bool, at now: SimTime = .zero, restartsHosts: Bool = false,
+    _ isCut: Bool, at now: SimTime = .zero,
     where affects: (_ source: Station, _ target: Station) -> Bool
   ) {
     for i in streams.indices where affects(streams[i].source, streams[i].target) {
       streams[i].cuts += isCut ? 1 : -1
       if isCut, streams[i].cuts == 1 { streams[i].cutSince = now }
-      guard !isCut, streams[i].cuts == 0, var redial = streams[i].redial else { continue }
-      if restartsHosts { redial.patience = min(redial.patience, .seconds(5)) }
-      let phase = SimDuration(nanoseconds: Int64(streams[i].loss.below(1_000_000_000)))
-      streams[i].passesFrom =
-        now
-        + redial.delay(
-          afterCut: now - streams[i].cutSince, roundTrip: roundTrip(ofStream: i), phase: phase)
     }
   }
 
-  /// Shortens the wait of the connections to and from `station` to one dial attempt, because a new
-  /// process there does not wait for a retransmission.
-  public mutating func redial(_ station: Station, at now: SimTime) {
-    for i in streams.indices where streams[i].passesFrom > now {
-      guard let redial = streams[i].redial,
-        [streams[i].source, streams[i].target].contains(station)
-      else { continue }
-      streams[i].passesFrom = min(streams[i].passesFrom, now + redial.attempt)
-    }
-  }
-
-  /// Adds `partsPerMillion` to the packet loss rate of every path for which `affects` returns true.
-  public mutating func addLoss(
-    _ partsPerMillion: Int64, where affects: (_ source: Station, _ target: Station) -> Bool
-  ) {
-    for i in streams.indices where affects(streams[i].source, streams[i].target) {
-      streams[i].extraLoss += partsPerMillion
+  /// Sets the packet loss of every path, in parts per million. Nil stands for that of its link.
+  public mutating func setLosses(_ loss: (_ source: Station, _ target: Station) -> Int64?) {
+    for i in streams.indices {
+      let ofLink = links[streams[i].link].lossPartsPerMillion
+      streams[i].extraLoss = (loss(streams[i].source, streams[i].target) ?? ofLink) - ofLink
     }
   }
 

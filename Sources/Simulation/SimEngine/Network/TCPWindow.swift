@@ -13,7 +13,7 @@ struct TCPWindow: Sendable {
   static let first: Int64 = 14_480
 
   /// The congestion window in bytes. It doubles after each round trip that fills it.
-  private var reached = Self.first
+  private(set) var reached = Self.first
   /// The start of the round trip in which the last byte leaves, and the bytes that leave in it.
   private var round = SimTime.zero
   private var used: Int64 = 0

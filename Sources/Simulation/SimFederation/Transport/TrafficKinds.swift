@@ -2,7 +2,6 @@ import FedsimFederation
 import FedsimSimEngine
 
 extension TrafficKind {
-  public static var client: TrafficKind { TrafficKind(index: 1) }
   /// Requests that one cluster forwards to another, and their responses.
   public static var forward: TrafficKind { TrafficKind(index: 2) }
 

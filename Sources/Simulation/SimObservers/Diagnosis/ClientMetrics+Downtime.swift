@@ -60,6 +60,7 @@ extension ClientContext {
     if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
       return leaderlessStage(of: cluster, clusters)
     }
+    if engine.isServing(entry), isBackingOff(load, entry) { return .clientRetransmission }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
       if hasAlternative { return .clientTimeout }
       if engine.runtimes[entry].startsAt != nil { return .startUp }
@@ -84,6 +85,11 @@ extension ClientContext {
     }
     if request.failure != nil { return .clientPause }
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  /// Returns whether only TCP's backoff keeps the clients of `load` from reaching `member`.
+  func isBackingOff(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
+    loads[load].members.contains(member) && engine.isBackingOff(loads[load].connection(to: member))
   }
 
   /// Returns what keeps `member` from following `leader`; nil if it does.

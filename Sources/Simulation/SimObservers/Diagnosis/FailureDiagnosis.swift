@@ -41,6 +41,8 @@ struct FailureDiagnosis: Sendable {
   private var totals: IndexedTable<MemberIndex, TimeByCause<DowntimeStage>>
   /// The time of the latest sample at which each route was cut. Never iterated.
   private var lastCut: [Route: SimTime] = [:]
+  /// The same for the wait for a retransmission after a cut.
+  private var lastBackoff: [Route: SimTime] = [:]
   private var failures: [Failure: Int64] = [:]
   /// The first failed read or write of each load. Never iterated.
   private var firstFailures: [LoadIndex: (due: SimTime, isRead: Bool)] = [:]
@@ -65,11 +67,14 @@ struct FailureDiagnosis: Sendable {
         enter(context.trouble(of: member, under: leader) ?? common, member, at: context.now)
       }
     }
-    guard context.engine.disruptions.activeCount > 0 else { return }
+    guard context.engine.disruptions.hasOccurred else { return }
     for load in loads {
-      for member in context.loads[load].endpoints.members
-      where context.engine.isCut(context.loads[load].path(to: member)) {
-        lastCut[Route(load: load, member: member)] = context.now
+      for member in context.loads[load].endpoints.members {
+        if context.engine.isCut(context.loads[load].path(to: member)) {
+          lastCut[Route(load: load, member: member)] = context.now
+        } else if context.isBackingOff(load, member) {
+          lastBackoff[Route(load: load, member: member)] = context.now
+        }
       }
     }
   }
@@ -114,8 +119,12 @@ struct FailureDiagnosis: Sendable {
       min(trouble.until, end) - max(trouble.from, request.intended)
     }
     let longest = met.max { overlap($0) < overlap($1) }?.stage
-    let wasCut = lastCut[route].map { $0 >= request.intended } ?? false
-    return wasCut && longest != .memberDown ? .clientCutOff : longest
+    guard longest != .memberDown else { return longest }
+    if let cut = lastCut[route], cut >= request.intended { return .clientCutOff }
+    if let backoff = lastBackoff[route], backoff >= request.intended {
+      return .clientRetransmission
+    }
+    return longest
   }
 
   /// Ends the troubles that last until `end`, and adds the metrics.

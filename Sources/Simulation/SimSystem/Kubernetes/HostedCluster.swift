@@ -300,14 +300,20 @@ struct HostedCluster: Sendable {
   {
     let member = watches[server].member
     let revision = context.engine.members[member].store.revision
-    guard revision > watches[server].sentRevision,
-      let arrival = context.engine.send(
-        bytes: Engine.frameBytes + bytes, on: context.loads[loads[server]].path(to: member).back,
-        as: .client)
-    else { return }
+    guard revision > watches[server].sentRevision else { return }
+    let connection = context.loads[loads[server]].connection(to: member)
+    let size = Engine.frameBytes + bytes
+    let update = KubernetesClients.Event.Kind.cacheUpdate(
+      server: Int16(server), revision: revision.rawValue)
+    guard let arrival = context.engine.send(bytes: size, over: connection, .back) else {
+      // The events do not count as sent, so that the watch resumes here if the connection ends.
+      context.engine.hold(
+        bytes: size, in: connection, .back, for: context.engine.clientActor(loads[0]),
+        arrival: KubernetesClients.Event(kind: update, cluster: Int16(index)), loss: nil)
+      return
+    }
     watches[server].sentRevision = revision
-    schedule(
-      .cacheUpdate(server: Int16(server), revision: revision.rawValue), at: arrival, &context)
+    schedule(update, at: arrival, &context)
   }
 
   /// Moves watches away from members that are of no use, and lets the model run its health checks.

@@ -128,20 +128,13 @@ struct KubernetesClients: ClientKind {
     guard case .admitted(let member) = stage, let request = operations[id]?.request else {
       return false
     }
-    let key = context.operations[id].key
-    let mutation: Mutation
-    switch request.operation {
-    case .read: return false
-    case .put(let value, nil): mutation = .put(key, value)
-    case .put(let value, let expected?):
-      mutation = .compareAndSwap(key, expected: expected, value)
-    case .delete: mutation = .delete(key)
-    case .transaction(let all):
+    guard let command = request.command(for: context.operations[id].key) else { return false }
+    if case .transaction = request.operation {
       // It stands for one call for each object, so etcd's limits on a request do not apply.
-      context.engine.propose(.mutations(all), request: id.request, at: member)
-      return true
+      context.engine.propose(command, request: id.request, at: member)
+    } else {
+      context.propose(command, for: id, at: member)
     }
-    context.propose(.mutations([mutation]), for: id, at: member)
     return true
   }
 
@@ -150,6 +143,9 @@ struct KubernetesClients: ClientKind {
     _ context: inout ClientContext
   ) {
     let (index, request) = operations.take(id)
+    if outcome != .succeeded {
+      context.heldWrites[id]?.command = request.command(for: operation.key)
+    }
     // An abandoned request belongs to an API server that is being lost with its region.
     guard outcome != .abandoned else { return }
     let result: EtcdRequest.Outcome =
@@ -197,6 +193,20 @@ struct KubernetesClients: ClientKind {
         links[index].refresh(&clusters[index], &context)
         flush(index, &context)
       }
+    }
+  }
+}
+
+extension EtcdRequest {
+  /// Returns what a member proposes for the request, whose object has `key`; nil for a read.
+  fileprivate func command(for key: KeyID) -> Command? {
+    switch operation {
+    case .read: nil
+    case .put(let value, nil): .mutations([.put(key, value)])
+    case .put(let value, let expected?):
+      .mutations([.compareAndSwap(key, expected: expected, value)])
+    case .delete: .mutations([.delete(key)])
+    case .transaction(let all): .mutations(all)
     }
   }
 }

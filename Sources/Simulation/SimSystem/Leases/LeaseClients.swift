@@ -13,6 +13,8 @@ struct LeaseClients: ClientKind {
     case holderLoop(Int)
     /// The keepalive in `slot` reached a member, or is due to be retried.
     case renewal(slot: UInt32)
+    /// The connection that held that keepalive has ended.
+    case renewalLost(slot: UInt32)
     /// A renewal may have waited too long for the leader to apply its committed entries.
     case applyTimeout(slot: UInt32, generation: UInt32)
     /// The lessor of a member checks for expired leases.
@@ -24,6 +26,7 @@ struct LeaseClients: ClientKind {
       case .renewal: 24
       case .expiryCheck: 25
       case .applyTimeout: 36
+      case .renewalLost: 45
       }
     }
   }
@@ -97,6 +100,7 @@ struct LeaseClients: ClientKind {
     switch event {
     case .holderLoop(let holder): runKeepAliveRound(of: holder, &context)
     case .renewal(let slot): lessors.advanceRenewal(slot, &context)
+    case .renewalLost(let slot): lessors.dropRenewal(slot)
     case .applyTimeout(let slot, let generation):
       lessors.stopWaitingForApply(slot, generation: generation, &context)
     case .expiryCheck(let member, let incarnation):
@@ -126,24 +130,30 @@ struct LeaseClients: ClientKind {
     _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
   ) -> Bool {
     guard case .admitted(let member) = stage, let request = requests[id] else { return false }
-    let operation = context.operations[id]
+    if let command = command(for: request, context.operations[id], context) {
+      context.propose(command, for: id, at: member)
+    } else if lessors.servesStream(
+      isNew: request.stream?.isNew == true, at: member, &context.engine)
+    {
+      lessors.beginRenewal(of: request.lease, for: id, at: member, &context)
+      respondToKeepAlives(&context)
+    } else {
+      context.fail(id, from: member, .noLeader)
+    }
+    return true
+  }
+
+  /// Returns what a member proposes for `request`; nil for a keepalive.
+  private func command(for request: Request, _ operation: Operation, _ context: ClientContext)
+    -> Command?
+  {
     switch request.kind {
     case .grant:
       let ttl = context.loads[operation.load].plan.shape.ttl.nanoseconds / 1_000_000_000
-      context.propose(.leaseGrant(request.lease, ttl: ttl), for: id, at: member)
-    case .attach:
-      let put = PutRequest(operation.key, operation.value, lease: request.lease)
-      context.propose(.put(put), for: id, at: member)
-    case .keepAlive:
-      let isNew = request.stream?.isNew == true
-      guard lessors.servesStream(isNew: isNew, at: member, &context.engine) else {
-        context.fail(id, from: member, .noLeader)
-        break
-      }
-      lessors.beginRenewal(of: request.lease, for: id, at: member, &context)
-      respondToKeepAlives(&context)
+      return .leaseGrant(request.lease, ttl: ttl)
+    case .attach: return .put(PutRequest(operation.key, operation.value, lease: request.lease))
+    case .keepAlive: return nil
     }
-    return true
   }
 
   mutating func complete(
@@ -151,6 +161,9 @@ struct LeaseClients: ClientKind {
     _ context: inout ClientContext
   ) {
     let request = requests.take(id)
+    if outcome != .succeeded, let command = command(for: request, operation, context) {
+      context.heldWrites[id]?.command = command
+    }
     let (holder, now) = (request.holder, context.now)
     if let stream = request.stream {
       holders[holder].stream.complete(operation, outcome, on: stream.number)

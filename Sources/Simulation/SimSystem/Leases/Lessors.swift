@@ -125,7 +125,10 @@ struct Lessors: Sendable {
     _ engine: inout Engine
   ) {
     guard let delivery = engine.send(bytes: Engine.requestBytes, from: member, to: peer) else {
-      _ = renewals.remove(slot)
+      let isHeld = engine.hold(
+        bytes: Engine.requestBytes, in: engine.stream(from: member, to: peer), .out,
+        for: ActorID(peer), arrival: Event.renewal(slot: slot), loss: .renewalLost(slot: slot))
+      if !isHeld { dropRenewal(slot) }
       return
     }
     let path = engine.runtimes[member].toPeer[engine.position(of: peer)]
@@ -133,6 +136,8 @@ struct Lessors: Sendable {
     engine.schedule(
       Event.renewal(slot: slot), at: delivery + handshake, .message, actor: ActorID(peer))
   }
+
+  mutating func dropRenewal(_ slot: UInt32) { _ = renewals.remove(slot) }
 
   /// Renews once `leader` has applied everything that is committed, because the lease may be new.
   private mutating func renewAfterApply(

@@ -31,10 +31,8 @@ struct WatchClient: Sendable {
     var unacknowledged: [(bytes: Int, until: SimTime)] = []
     var unacknowledgedBytes: Int = 0
     var isWaitingForWindow: Bool = false
-    /// The responses that TCP cannot deliver while the link is cut.
-    var stalled: [WatchResponse] = []
-    /// The pause before the next retransmission. It starts at Linux's minimum (RFC 6298).
-    var retransmissionTimeout: SimDuration = .milliseconds(200)
+    /// The response that TCP holds, and when it was sent. Later ones wait in the stream.
+    var stalled: (response: WatchResponse, sent: SimTime)?
 
     /// Frees the window of the responses that are acknowledged by `now`.
     mutating func acknowledge(at now: SimTime) {
@@ -54,6 +52,8 @@ struct WatchClient: Sendable {
   private let phases: Draws
   /// The paths to the members of the load's cluster, by position.
   let paths: [RoundTripPath]
+  /// The TCP connections over those paths.
+  let sockets: [ConnectionID]
   var endpoints: Endpoints<MemberIndex>
   var requestHop: Hop
   var responseHop: Hop
@@ -95,6 +95,9 @@ struct WatchClient: Sendable {
     phases = Draws(seed: seed, .tickPhase, stationKey)
     paths = context.engine.groups[load.cluster].members.map {
       context.engine.openPaths(between: station, and: context.engine.runtimes[$0].station)
+    }
+    sockets = zip(paths, context.engine.groups[load.cluster].members).map {
+      context.engine.openConnection(over: $0, to: $1, isAlwaysReliable: true)
     }
     (requestHop, responseHop, endpoints) = (hop(1), hop(2), load.endpoints)
     endpoints.skip(number)

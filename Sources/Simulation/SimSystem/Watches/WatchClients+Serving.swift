@@ -26,7 +26,7 @@ extension WatchClients {
     let client = Int(event.index)
     guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
     switch (event.kind, clients[client].connection.stream) {
-    case (.retransmit, _): retransmit(to: client, from: member, &context)
+    case (.stalledResponseArrived, _): resumeAfterStall(client, from: member, &context)
     case (.windowOpened, nil), (.progress, nil): break
     case _ where context.engine.deferIfPaused(member, event): break
     case (.progress, let stream?):
@@ -45,15 +45,15 @@ extension WatchClients {
     of client: Int, at member: MemberIndex, _ context: inout ClientContext
   ) {
     guard context.engine.isServing(member), !context.engine.members[member].node.isLearner else {
-      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
+      return closeFromServer(client, timeout: WatchClient.dialTimeout, &context)
     }
     let shape = context.loads[clients[client].load].plan.shape
     if shape.requiresLeader, context.engine.members[member].knownLeader == .none {
       context.emit(.watchRefused(clients[client].load))
       clients[client].refusals += 1
-      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
+      return closeFromServer(client, timeout: WatchClient.dialTimeout, &context)
     }
-    clients[client].refusals = 0
+    (clients[client].refusals, clients[client].connection.closesAt) = (0, nil)
     var request = WatchRequest(clients[client].range, from: clients[client].nextRevision)
     request.wantsPrevious = shape.wantsPrevious
     request.wantsProgress = shape.progressEvery != nil
@@ -78,12 +78,11 @@ extension WatchClients {
   }
 
   /// Closes a connection from the member's side. If the link is cut, the client finds out after
-  /// `timeout`.
+  /// `timeout` at the latest.
   private mutating func closeFromServer(
-    _ client: Int, from member: MemberIndex, timeout: SimDuration, _ context: inout ClientContext
+    _ client: Int, timeout: SimDuration, _ context: inout ClientContext
   ) {
-    let path = clients[client].paths[context.engine.position(of: member)].back
-    let arrival = context.engine.send(bytes: Engine.frameBytes, on: path, as: .client)
+    let arrival = transmit(Engine.frameBytes, .back, of: client, ifHeld: .closed, &context)
     scheduleConnectionLoss(of: client, at: arrival ?? context.now + timeout, &context)
   }
 
@@ -94,9 +93,9 @@ extension WatchClients {
     let connected = servers[member].clients
     servers[member] = WatchServerState()
     for client in connected {
-      (clients[client].connection.stream, clients[client].connection.stalled) = (nil, [])
+      (clients[client].connection.stream, clients[client].connection.stalled) = (nil, nil)
       if hostSurvives {
-        closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
+        closeFromServer(client, timeout: clients[client].keepAlive, &context)
       } else {
         scheduleConnectionLoss(of: client, at: context.now + clients[client].keepAlive, &context)
       }
@@ -117,7 +116,7 @@ extension WatchClients {
     to client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
     while let stream = clients[client].connection.stream,
-      clients[client].connection.stalled.isEmpty,
+      clients[client].connection.stalled == nil,
       context.engine.members[member].watches.pendingCount(in: stream) > 0
     {
       clients[client].connection.acknowledge(at: context.now)
@@ -135,23 +134,34 @@ extension WatchClients {
     }
   }
 
-  /// Sends one response. If the link is cut, TCP keeps it and retransmits with exponential backoff.
+  /// Sends one response. If TCP has to hold it, the stream waits until it has arrived.
   private mutating func send(
     _ response: WatchResponse, to client: Int, from member: MemberIndex,
     _ context: inout ClientContext
   ) {
-    guard clients[client].connection.stalled.isEmpty else {
-      return clients[client].connection.stalled.append(response)
+    let (bytes, now) = (size(of: response, from: member, context), context.now)
+    guard
+      let arrival = transmit(bytes, .back, of: client, ifHeld: .stalledResponseArrived, &context)
+    else {
+      clients[client].connection.stalled = (response, now)
+      return scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
     }
+    deliver(response, bytes: bytes, to: client, from: member, times: (now, arrival), &context)
+  }
+
+  private func size(of response: WatchResponse, from member: MemberIndex, _ context: ClientContext)
+    -> Int
+  {
+    response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
+  }
+
+  /// Schedules the client's reading of a response, given when it is sent and reaches its host.
+  private mutating func deliver(
+    _ response: WatchResponse, bytes: Int, to client: Int, from member: MemberIndex,
+    times: (sent: SimTime, arrival: SimTime), _ context: inout ClientContext
+  ) {
     let (load, now) = (clients[client].load, context.now)
     let path = clients[client].paths[context.engine.position(of: member)]
-    let bytes =
-      response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
-    guard let arrival = context.engine.send(bytes: bytes, on: path.back, as: .client) else {
-      clients[client].connection.stalled.append(response)
-      scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
-      return scheduleRetransmission(to: client, from: member, &context)
-    }
     let machine = context.engine.groups[context.engine.cluster(of: member)].plan.machine
     let work =
       machine.watchEvent * Int64(response.events.count) + machine.watchMegabyte * Int64(bytes)
@@ -159,39 +169,30 @@ extension WatchClients {
     let start = max(now, context.engine.members[member].changesDoneAt)
     let sent = context.queueValueCopy(0, after: work, at: member, from: start)
     let read = max(
-      clients[client].responseHop.delivery(of: arrival + (sent - now)), clients[client].busyUntil)
+      clients[client].responseHop.delivery(of: times.arrival + (sent - now)),
+      clients[client].busyUntil)
     let done = read + context.loads[load].plan.shape.processing * Int64(response.events.count)
     clients[client].busyUntil = done
     let acknowledged = done + context.engine.network.medianDelay(of: path.out)
     clients[client].connection.unacknowledged.append((bytes, acknowledged))
     clients[client].connection.unacknowledgedBytes += bytes
-    let slot = responses.insert((client, clients[client].connection.number, response, now))
+    let slot = responses.insert((client, clients[client].connection.number, response, times.sent))
     let event = Event(kind: .responseArrived, index: Int32(slot), generation: 0)
     context.schedule(event, for: load, at: read)
   }
 
-  private mutating func scheduleRetransmission(
-    to client: Int, from member: MemberIndex, _ context: inout ClientContext
+  /// Passes on the response that TCP has held, which shows the client that its connection lives.
+  private mutating func resumeAfterStall(
+    _ client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
-    let timeout = clients[client].connection.retransmissionTimeout
-    context.schedule(event(.retransmit, of: client), for: member, at: context.now + timeout)
-    clients[client].connection.retransmissionTimeout = min(timeout * 2, .seconds(120))
-  }
-
-  private mutating func retransmit(
-    to client: Int, from member: MemberIndex, _ context: inout ClientContext
-  ) {
-    let stalled = clients[client].connection.stalled
-    guard !stalled.isEmpty else { return }
-    if context.engine.network.isCut(clients[client].paths[context.engine.position(of: member)].back)
-    {
-      return scheduleRetransmission(to: client, from: member, &context)
-    }
-    (clients[client].connection.stalled, clients[client].connection.closesAt) = ([], nil)
-    clients[client].connection.retransmissionTimeout =
-      WatchClient.Connection().retransmissionTimeout
-    for response in stalled { send(response, to: client, from: member, &context) }
-    sendPendingResponses(to: client, from: member, &context)
+    guard let (response, sent) = clients[client].connection.stalled.take() else { return }
+    let (bytes, now) = (size(of: response, from: member, context), context.now)
+    deliver(response, bytes: bytes, to: client, from: member, times: (sent, now), &context)
+    (clients[client].connection.closesAt, clients[client].connection.pingTimeoutAt) = (nil, nil)
+    clients[client].recordResponse(at: now)
+    context.emitRetransmissionWait(now - sent, of: clients[client].load)
+    updatePingTimeout(of: client, &context)
+    handleAtMember(event(.windowOpened, of: client), &context)
   }
 
   /// Schedules the next progress notification, if the load asks for them. The interval has up to
@@ -275,7 +276,7 @@ extension WatchClients {
       && context.loads[clients[client].load].plan.shape.requiresLeader
     {
       context.emit(.watchRefused(clients[client].load))
-      closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
+      closeFromServer(client, timeout: clients[client].keepAlive, &context)
     }
     if !servers[member].clients.isEmpty { scheduleLeaderCheck(at: member, &context.engine) }
   }

@@ -18,8 +18,8 @@ struct WatchClients: ClientKind {
       case connectionLost
       /// The flow-control window of a client has room again.
       case windowOpened
-      /// The member's host retransmits stalled responses.
-      case retransmit
+      /// The response that TCP has held reaches the client's host.
+      case stalledResponseArrived
       /// A member's loops run (etcd watchable_store.go, syncWatchersLoop and syncVictimsLoop).
       case syncWatchers, syncVictims
       /// The member sends a progress notification to a client.
@@ -28,6 +28,8 @@ struct WatchClients: ClientKind {
       case leaderCheck
       /// A client retries its list.
       case relist
+      /// A client learns that its stalled connection has been closed or reset.
+      case closed
     }
 
     var kind: Kind
@@ -75,7 +77,9 @@ struct WatchClients: ClientKind {
     case .connect: connect(index, &context)
     case .connectionLost: reconnect(index, &context)
     case .relist: relist(index, &context)
-    case .requestArrived, .windowOpened, .retransmit, .progress: handleAtMember(event, &context)
+    case .closed: scheduleConnectionLoss(of: index, at: context.now, &context)
+    case .requestArrived, .windowOpened, .stalledResponseArrived, .progress:
+      handleAtMember(event, &context)
     }
   }
 
@@ -144,13 +148,29 @@ struct WatchClients: ClientKind {
     guard !context.areClientsDownWithRegion(clients[client].load) else { return }
     let member = clients[client].endpoints.next(at: context.now)
     clients[client].member = member
-    let path = clients[client].paths[context.engine.position(of: member)].out
-    guard let arrival = context.engine.send(bytes: Engine.requestBytes, on: path, as: .client)
+    guard
+      let arrival = transmit(
+        Engine.requestBytes, .out, of: client, ifHeld: .requestArrived, &context)
     else {
       return scheduleConnectionLoss(of: client, at: context.now + WatchClient.dialTimeout, &context)
     }
     let delivery = clients[client].requestHop.delivery(of: arrival)
     context.schedule(event(.requestArrived, of: client), for: member, at: delivery)
+  }
+
+  /// Sends `bytes` on the connection of `client`, and returns when they arrive. Returns nil if TCP
+  /// has to hold them, in which case an event of `kind` reports their arrival.
+  func transmit(
+    _ bytes: Int, _ direction: ConnectionDirection, of client: Int, ifHeld kind: Event.Kind,
+    _ context: inout ClientContext
+  ) -> SimTime? {
+    guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
+    let socket = clients[client].sockets[context.engine.position(of: member)]
+    if let arrival = context.engine.send(bytes: bytes, over: socket, direction) { return arrival }
+    context.engine.hold(
+      bytes: bytes, in: socket, direction, for: context.engine.clientActor(clients[client].load),
+      arrival: event(kind, of: client), loss: event(.closed, of: client))
+    return nil
   }
 
   /// Makes `client` find its connection dead at `time`, unless it does so earlier.
@@ -181,16 +201,19 @@ struct WatchClients: ClientKind {
   /// Discards the connection of `client` on both sides.
   private mutating func discardConnection(_ client: Int, _ engine: inout Engine) {
     closeStream(of: client, &engine)
+    if let member = clients[client].member {
+      engine.close(clients[client].sockets[engine.position(of: member)])
+    }
     let next = clients[client].connection.number + 1
     clients[client].connection = WatchClient.Connection(number: next)
   }
 
   /// Starts or cancels the timeout of the client's pings after a fault has begun or ended.
-  private mutating func updatePingTimeout(of client: Int, _ context: inout ClientContext) {
+  mutating func updatePingTimeout(of client: Int, _ context: inout ClientContext) {
     let connection = clients[client].connection
     guard let member = clients[client].member, connection.stream != nil else { return }
-    let path = clients[client].paths[context.engine.position(of: member)]
-    if !context.engine.runtimes[member].isPaused, !context.engine.isCut(path) {
+    let socket = clients[client].sockets[context.engine.position(of: member)]
+    if !context.engine.runtimes[member].isPaused, context.engine.isFlowing(socket) {
       if connection.closesAt == connection.pingTimeoutAt {
         clients[client].connection.closesAt = nil
       }

@@ -19,7 +19,7 @@ final class Candidacy {
       case .staleLog: "a voter has a newer log than the candidate"
       case .leaderStickiness: "voters that still follow the leader ignore the request"
       case .lostMessages: "messages are lost"
-      case .reconnecting: "the members have not reconnected yet"
+      case .reconnecting: "the members wait for TCP's next retransmission"
       case .overtaken: "another candidate is ahead"
       }
     }

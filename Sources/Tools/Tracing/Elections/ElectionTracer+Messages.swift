@@ -29,16 +29,17 @@ extension ElectionTracer {
     }
   }
 
-  func recordLoss(of message: Message, sent: Int64, to member: MemberIndex) {
+  func record(_ undelivered: UndeliveredMessage, to member: MemberIndex) {
+    let (message, sent) = (undelivered.message, undelivered.sent)
     let from = log.member(message.from)
     if message.type == .append, let winner = currentCampaign(of: from), winner.victory != nil,
       !winner.lostAppends.contains(member), log.run.engine.reaches(member, from: from)
     {
       winner.lostAppends.append(member)
-      log.addLost(.append, "append", from: from.number, to: member.number, sent: sent)
+      log.add(.append, "append", undelivered, from: from)
     }
     guard let (kind, label) = words(for: message) else { return }
-    let step = log.addLost(kind, label, from: from.number, to: member.number, sent: sent)
+    let step = log.add(kind, label, undelivered, from: from)
     if message.reject { step.step.importance = .minor }
     let candidate = message.type.isResponse ? member : from
     guard let campaign = campaign(of: candidate, at: sent) else { return }

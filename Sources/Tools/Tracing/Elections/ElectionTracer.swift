@@ -54,8 +54,8 @@ final class ElectionTracer {
     case .raft(let member, .stepped(let note)):
       if let before = log.states[member] { consume(note, at: member, before: before) }
     case .raft(let member, let activity):
-      if let (message, sent) = activity.lostMessage(at: log.now) {
-        recordLoss(of: message, sent: sent, to: member)
+      if let undelivered = UndeliveredMessage(activity, at: log.now) {
+        record(undelivered, to: member)
       }
     default: break
     }

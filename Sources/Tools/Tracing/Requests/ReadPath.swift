@@ -54,8 +54,8 @@ final class ReadPath: RaftPath {
 
   func consume(_ activity: RaftActivity, at member: MemberIndex) {
     guard result == nil else { return }
-    if let (message, sent) = activity.lostMessage(at: log.now) {
-      recordLoss(of: message, sent: sent, to: member)
+    if let undelivered = UndeliveredMessage(activity, at: log.now) {
+      record(undelivered, to: member)
     } else if case .delivered(let message, let sent) = activity {
       recordDelivery(of: message, sent: sent, to: member)
     } else if case .stepped(let note) = activity, member == server,
@@ -78,7 +78,8 @@ final class ReadPath: RaftPath {
       && contexts.contains { $0 == message.entries.first?.data }
   }
 
-  private func recordLoss(of message: Message, sent: Int64, to member: MemberIndex) {
+  private func record(_ undelivered: UndeliveredMessage, to member: MemberIndex) {
+    let message = undelivered.message
     let from = log.member(message.from)
     let isHeartbeat =
       message.type == .heartbeat
@@ -91,7 +92,7 @@ final class ReadPath: RaftPath {
       isHeartbeat
       ? (StepKind.heartbeat, "heartbeat")
       : message.type == .readIndex ? (.readIndex, "ReadIndex") : (.readIndexResponse, "index")
-    log.addLost(kind, label, from: from.number, to: member.number, sent: sent)
+    log.add(kind, label, undelivered, from: from)
   }
 
   private func recordDelivery(of message: Message, sent: SimTime, to member: MemberIndex) {
@@ -209,8 +210,9 @@ final class ReadPath: RaftPath {
       guard let askedMember = askedMember ?? unhandled?.member else {
         return "\(name) knows no leader to ask for the read index."
       }
-      return
-        "\(name) asks \(log.name(of: askedMember)) for the read index, and no leader handles that."
+      let isHeld = log.run.engine.isStalled(log.run.engine.stream(from: server, to: askedMember))
+      return "\(name) asks \(log.name(of: askedMember)) for the read index, "
+        + (isHeld ? "but that waits for TCP's next retransmission." : "and no leader handles that.")
     }
     let leader = log.name(of: question.leader)
     guard !questions.contains(where: { $0.confirmation != nil }) else {

@@ -72,13 +72,19 @@ extension RequestTracer {
   private var obstacle: String? {
     guard let attempt = attempts.last else { return nil }
     let name = log.name(of: attempt.server)
+    if attempt.latest == nil, isStalled(attempt, since: attempt.sent) {
+      return "Its request to \(name) still waits for TCP's next retransmission"
+        + (request.kind.isWrite ? ", so it can commit later." : ".")
+    }
     guard attempt.latest != nil else { return "Its request does not reach \(name)." }
     if let path, path.result == nil {
       return attempt.error?.contains("timed out") ?? true ? path.obstacle : nil
     }
     if attempt.hasResponse, path != nil || !request.kind.isLinearizableRead { return nil }
-    if attempt.departure != nil, !attempt.hasResponse {
-      return "What \(name) sends does not arrive in time."
+    if let departure = attempt.departure, !attempt.hasResponse {
+      return isStalled(attempt, since: departure)
+        ? "The response of \(name) still waits for TCP's next retransmission."
+        : "What \(name) sends does not arrive in time."
     }
     return path == nil && request.kind.isLinearizableRead
       && attempt.latest?.step.kind == .processor
@@ -149,6 +155,7 @@ extension RequestTracer {
         path?.quorum?.members.count ?? 0 > 2 ? "the last member of its quorum" : "its quorum"
       return "the leader's round trip to \(quorum) (\(follower))"
     case .fsync, .diskWait: return "fsyncs"
+    case .retransmissionWait: return "TCP to retransmit after the fault"
     case .previousRead: return Self.previousRound
     case .leaderWait: return "a leader to be elected"
     case .processor, .processorWait: return "the processor of \(names[0])"

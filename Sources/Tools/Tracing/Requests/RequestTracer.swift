@@ -38,6 +38,7 @@ final class RequestTracer {
     /// The member that the client sent it to, and the one that has it now.
     let contacted: MemberIndex
     var server: MemberIndex
+    let connection: ConnectionID
     let sent: Int64
     let linkDelay: Int64
     /// The latest step outside of Raft; nil until the request has arrived.
@@ -48,7 +49,8 @@ final class RequestTracer {
     var error: String?
     var path: (any RaftPath)?
 
-    init(to member: MemberIndex, sent: Int64, linkDelay: Int64) {
+    init(to member: MemberIndex, over connection: ConnectionID, sent: Int64, linkDelay: Int64) {
+      self.connection = connection
       (contacted, server, self.sent, self.linkDelay) = (member, member, sent, linkDelay)
     }
   }
@@ -103,9 +105,10 @@ final class RequestTracer {
   }
 
   private func consume(_ stage: RequestStage) {
-    if case .sent(let member, let delay) = stage {
+    if case .sent(let member, let connection, let delay) = stage {
       closeAttempt()
-      return attempts.append(Attempt(to: member, sent: log.now, linkDelay: delay.nanoseconds))
+      return attempts.append(
+        Attempt(to: member, over: connection, sent: log.now, linkDelay: delay.nanoseconds))
     }
     guard let attempt = attempts.last else { return }
     let server = attempt.server.number
@@ -138,6 +141,7 @@ final class RequestTracer {
       let label = error == nil ? "ok" : "error"
       last = addResponse(.response, label, of: attempt, to: StepLog.clientLane)
       last?.linkDelay = attempt.linkDelay
+      if let last { log.splitOffStall(of: attempt.connection, from: last) }
     }
   }
 
@@ -145,8 +149,9 @@ final class RequestTracer {
     if attempt.latest == nil {
       let wait = attempts.dropLast().last?.hasResponse == false ? "gets no response" : "backs off"
       let shape = Diagram.Shape.message(from: StepLog.clientLane, to: member.number)
-      attempt.latest = log.add(.request, verb, shape, since: attempt.sent, after: last, wait: wait)
-      attempt.latest?.linkDelay = attempt.linkDelay
+      let step = log.add(.request, verb, shape, since: attempt.sent, after: last, wait: wait)
+      (attempt.latest, step.linkDelay) = (step, attempt.linkDelay)
+      log.splitOffStall(of: attempt.connection, from: step)
     } else if let departure = attempt.departure, member != attempt.server {
       let shape = Diagram.Shape.message(from: attempt.server.number, to: member.number)
       attempt.latest = log.add(.relay, verb, shape, since: departure, after: attempt.latest)
@@ -170,11 +175,20 @@ final class RequestTracer {
       after: result ?? attempt.latest, wait: wait)
   }
 
+  /// Returns whether the connection of `attempt` lives, and has been stalled since `time`.
+  func isStalled(_ attempt: Attempt, since time: Int64) -> Bool {
+    let connection = attempt.connection
+    return log.run.engine.isStalled(connection) && !log.run.engine.isHalfOpen(connection)
+      && log.run.engine.lastStall(of: connection).contains(SimTime(nanoseconds: time))
+  }
+
   /// Adds the steps that say how the current attempt has ended, if it was without success.
   private func closeAttempt(isLast: Bool = false) {
     guard let attempt = attempts.last else { return }
     previousIndex = (attempt.path as? WritePath)?.entry?.index ?? previousIndex
-    if attempt.latest == nil {
+    if attempt.latest == nil, isStalled(attempt, since: attempt.sent) {
+      log.addHeld(verb, from: StepLog.clientLane, to: attempt.contacted, sent: attempt.sent)
+    } else if attempt.latest == nil {
       log.addLost(
         .request, verb, from: StepLog.clientLane, to: attempt.contacted.number, sent: attempt.sent)
     }

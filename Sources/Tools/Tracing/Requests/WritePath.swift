@@ -33,6 +33,8 @@ final class WritePath: RaftPath {
   /// The last member that got the proposal, and the last to which it was sent.
   private var proposer: MemberIndex
   private var forwardedTo: MemberIndex?
+  /// Whether a stalled connection holds the proposal.
+  private var isForwardHeld: Bool = false
 
   init(
     _ request: MemberRequestID, at server: MemberIndex, after step: TracedStep,
@@ -43,13 +45,17 @@ final class WritePath: RaftPath {
   }
 
   func consume(_ activity: RaftActivity, at member: MemberIndex) {
-    if let (message, sent) = activity.lostMessage(at: log.now) {
+    if let undelivered = UndeliveredMessage(activity, at: log.now) {
+      let message = undelivered.message
+      guard let kind = kind(of: message) else { return }
       let from = message.type == .propose ? proposer : log.member(message.from)
+      if message.type == .propose {
+        (forwardedTo, unhandled, isForwardHeld) = (member, nil, undelivered.isHeld)
+      }
       let shape = Diagram.Shape.lost(from: from.number, to: member.number)
-      guard let kind = kind(of: message), !lost.contains(shape) else { return }
+      guard !lost.contains(shape) else { return }
       lost.append(shape)
-      if message.type == .propose { (forwardedTo, unhandled) = (member, nil) }
-      log.addLost(kind, kind.rawValue, from: from.number, to: member.number, sent: sent)
+      log.add(kind, kind.rawValue, undelivered, from: from)
     } else if case .delivered(let message, let sent) = activity {
       delivery = (message, sent, addStep(for: message, sent: sent, to: member))
     } else if case .stepped(let note) = activity {
@@ -96,7 +102,9 @@ final class WritePath: RaftPath {
     guard let cause = received[from], cause.end <= sent.nanoseconds else { return nil }
     let wait = kind == .append ? "holds the append back (flow control)" : "waits"
     let step = log.add(kind, kind.rawValue, message, sent: sent, after: cause, wait: wait)
-    if kind == .forward { (forwardedTo, proposer, unhandled) = (member, member, nil) }
+    if kind == .forward {
+      (forwardedTo, proposer, unhandled, isForwardHeld) = (member, member, nil, false)
+    }
     // The member has rejected the earlier appends, or it would have begun its fsync.
     if received[member]?.step.kind == .append { received[member]?.step.importance = .minor }
     if kind == .append || entry == nil { received[member] = step }
@@ -151,6 +159,10 @@ final class WritePath: RaftPath {
         let isLeaderless = log.states[server]?.lead == MemberID.none
         return "\(log.name(of: server)) "
           + (isLeaderless ? "knows no leader to forward it to." : "does not pass it to a leader.")
+      }
+      if isForwardHeld {
+        return "\(log.name(of: proposer)) forwards it to \(log.name(of: forwardedTo)), but it "
+          + "still waits for TCP's next retransmission, so it can commit later."
       }
       let verb = forwardedTo != proposer ? "never handles it" : "no longer leads"
       return "\(log.name(of: server)) forwards it to \(log.name(of: forwardedTo)), which \(verb)."

@@ -1,0 +1,61 @@
+import FedsimSimKernel
+
+/// Identifies the connection between two processes, and each that replaces it after it has ended.
+public struct ConnectionID: Hashable, Sendable, BitwiseCopyable {
+  let index: Int32
+
+  init(_ index: Int) { self.index = Int32(index) }
+}
+
+/// A direction of a connection: from the process that opened it, or back to that process.
+public enum ConnectionDirection: Sendable { case out, back }
+
+/// A message that a connection holds.
+struct HeldMessage: Sendable {
+  enum Content: Sendable {
+    case raft(packet: UInt32)
+    /// The events that tell an owner of the message's arrival or of its loss.
+    case owner(arrival: OwnerEvent, loss: OwnerEvent?, actor: ActorID)
+  }
+
+  let content: Content
+  let bytes: Int
+  var direction: ConnectionDirection = .out
+}
+
+/// A connection to a member, with its place in the network.
+struct HostedConnection: Sendable {
+  typealias TCP = TCPConnection<HeldMessage>
+
+  var tcp: TCP
+  let paths: RoundTripPath
+  /// The member that writes to the stream; nil for the connection of a client.
+  let peer: MemberIndex?
+  /// The member at the end of `paths.out`.
+  let member: MemberIndex
+  /// Whether lost messages are sent again. On a link in `datagram` mode, only a watch does that.
+  let isReliable: Bool
+
+  var trafficKind: TrafficKind { peer == nil ? .client : .raft }
+
+  /// The paths that carry its data. The path back from a peer belongs to that peer's own stream.
+  var dataPaths: [PathID] { peer == nil ? [paths.out, paths.back] : [paths.out] }
+
+  func path(_ direction: ConnectionDirection) -> PathID {
+    direction == .out ? paths.out : paths.back
+  }
+
+  /// Returns whether the state of `network` stalls the connection. Datagrams need no
+  /// acknowledgments, and of their senders only members back off.
+  func isCut(in network: Network) -> Bool {
+    guard isReliable else { return peer != nil && network.isCut(paths.out) }
+    return network.dropsEverything(paths.out) || network.dropsEverything(paths.back)
+  }
+}
+
+extension ContiguousArray<HostedConnection> {
+  subscript(id: ConnectionID) -> HostedConnection {
+    @_transparent _read { yield self[Int(id.index)] }
+    @_transparent _modify { yield &self[Int(id.index)] }
+  }
+}

@@ -1,0 +1,67 @@
+import FedsimSimKernel
+
+// The connections of etcd's clients. An owner calls `send`, and `hold` if the message cannot leave.
+extension Engine {
+  /// Opens a client's connection to `member` over `paths`. One that `isAlwaysReliable` retransmits
+  /// even on a link in `datagram` mode.
+  public mutating func openConnection(
+    over paths: RoundTripPath, to member: MemberIndex, isAlwaysReliable: Bool = false
+  ) -> ConnectionID {
+    let isReliable = isAlwaysReliable || network.isReliable(paths)
+    return addConnection(over: paths, from: nil, to: member, isReliable: isReliable, .init())
+  }
+
+  /// Sends `bytes` if the connection is flowing, and returns when they arrive. Returns nil if they
+  /// have not left. A bulk transfer shares the link with later messages instead of delaying them.
+  public mutating func send(
+    bytes: Int, over id: ConnectionID, _ direction: ConnectionDirection, isBulk: Bool = false
+  ) -> SimTime? {
+    guard connections[id].tcp.isFlowing else { return nil }
+    let (path, kind) = (connections[id].path(direction), connections[id].trafficKind)
+    return send(bytes: bytes, on: path, as: kind, isBulk: isBulk)
+  }
+
+  /// Leaves a message that `send` could not send with its connection. Returns false if that is
+  /// full, closed or unreliable. Otherwise `actor` gets exactly one of two events: `arrival` when
+  /// the message reaches the other host, or `loss` when the connection ends before that.
+  @discardableResult public mutating func hold<Event: EventPayload>(
+    bytes: Int, in id: ConnectionID, _ direction: ConnectionDirection, for actor: ActorID,
+    arrival: Event, loss: Event?
+  ) -> Bool {
+    let content = HeldMessage.Content.owner(
+      arrival: OwnerEvent(arrival), loss: loss.map { OwnerEvent($0) }, actor: actor)
+    return hold(HeldMessage(content: content, bytes: bytes, direction: direction), in: id)
+  }
+
+  /// Ends the connection, which loses what it holds.
+  public mutating func close(_ id: ConnectionID) {
+    let lost = update(id) { tcp, now in tcp.close(at: now) }
+    discard(lost, of: id)
+  }
+
+  /// Returns whether a message on the connection can leave at once.
+  public func isFlowing(_ id: ConnectionID) -> Bool { connections[id].tcp.isFlowing }
+
+  /// Returns whether the connection waits for a retransmission.
+  public func isStalled(_ id: ConnectionID) -> Bool { connections[id].tcp.isStalled }
+
+  /// Returns whether it does so although packets could pass again.
+  public func isBackingOff(_ id: ConnectionID) -> Bool {
+    connections[id].tcp.isStalled && !connections[id].tcp.isCut
+  }
+
+  /// Returns whether the member's process has died without the client's knowledge.
+  public func isHalfOpen(_ id: ConnectionID) -> Bool { connections[id].tcp.isHalfOpen }
+
+  /// Returns the time of the next retransmission; nil unless the connection is stalled.
+  public func nextRetransmission(of id: ConnectionID) -> SimTime? {
+    isStalled(id) ? connections[id].tcp.deadline : nil
+  }
+
+  /// Returns the latest period in which the connection was stalled. A current one ends in the
+  /// distant future.
+  public func lastStall(of id: ConnectionID) -> Range<SimTime> { connections[id].tcp.lastStall }
+
+  /// Returns the latest time at which the connection began to flow after a stall; zero for never.
+  public func lastResumption(of id: ConnectionID) -> SimTime { connections[id].tcp.lastResumption }
+}

@@ -1,0 +1,72 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimSimKernel
+
+// The streams between members. Each member writes to two for each peer, of which one carries only
+// log entries, and each stream is a TCP connection (etcd rafthttp/stream.go).
+extension Engine {
+  /// The period of the heartbeats that a stream sends itself (a third of ConnReadTimeout).
+  private static let linkHeartbeatPeriod: SimDuration = .seconds(5) / 3
+
+  mutating func openStreams() {
+    for member in members.indices {
+      runtimes[member].firstStream = connections.count
+      let group = groups[cluster(of: member)]
+      for (position, peer) in group.members.enumerated() {
+        let back = runtimes[peer].toPeer[self.position(of: member)]
+        for out in [runtimes[member].toPeer[position], runtimes[member].appendsToPeer[position]] {
+          _ = addConnection(
+            over: (out, back), from: member, to: peer, isReliable: network.isReliable((out, back)),
+            group.plan.streamSettings)
+        }
+      }
+    }
+  }
+
+  /// Returns the stream on which `member` sends appends, or all other messages, to `peer`.
+  @inline(__always) public func stream(
+    from member: MemberIndex, to peer: MemberIndex, ofAppends: Bool = false
+  ) -> ConnectionID {
+    ConnectionID(runtimes[member].firstStream + 2 * position(of: peer) + (ofAppends ? 1 : 0))
+  }
+
+  /// Returns the streams between `member` and the leader that it knows, or all streams of a leader.
+  public func streamsToQuorum(from member: MemberIndex) -> [ConnectionID] {
+    guard members[member].knownLeader != .none else { return [] }
+    let group = groups[cluster(of: member)]
+    let leader = group.member(of: members[member].knownLeader)
+    let followers = member == leader ? group.members.filter { $0 != leader } : [member]
+    return followers.flatMap {
+      [
+        stream(from: $0, to: leader), stream(from: leader, to: $0),
+        stream(from: leader, to: $0, ofAppends: true),
+      ]
+    }
+  }
+
+  /// Returns when a stream sends its next heartbeat; nil for the connection of a client.
+  func nextLinkHeartbeat(of id: ConnectionID) -> SimTime? {
+    guard let writer = connections[id].peer else { return nil }
+    let reader = connections[id].member
+    let period = Self.linkHeartbeatPeriod
+    let draws = Draws(
+      seed: seed, .tickPhase, runtimes[writer].station.key, runtimes[reader].station.key)
+    let sinceLast = (now + draws.phase(below: period)).nanoseconds % period.nanoseconds
+    return now + period - SimDuration(nanoseconds: sinceLast)
+  }
+}
+
+extension GroupPlan {
+  /// The time for which etcd tries to connect to a peer (server/config/config.go, PeerDialTimeout).
+  var peerDialTimeout: SimDuration { .seconds(1) + electionTimeout }
+
+  /// etcd 3.4 closes a stream after 5 s without data (rafthttp, ConnReadTimeout). From 3.5 on, that
+  /// timeout is set on a dialer that net/http ignores (client/pkg/transport/timeout_transport.go),
+  /// which leaves TCP's ten keepalive periods of 30 s. Without a stream, a message opens a new
+  /// connection (rafthttp/peer.go, pick).
+  fileprivate var streamSettings: HostedConnection.TCP.Settings {
+    .init(timeout: .seconds(version.minor < 5 ? 5 : 300), dialTimeout: peerDialTimeout)
+  }
+}
