@@ -27,6 +27,23 @@ final class TraceDrawingTests: XCTestCase {
 
   private let loss: String = "{ at: 3s, kind: regionLoss, region: home }"
 
+  func testAHeldMessageIsShownAsWaiting() throws {
+    for members in ["home: 1, near: 1, far: 1", "home: 3"] {
+      func trace(cutFor length: String) throws -> PrintedTrace {
+        let cut = "{ at: 3s, for: \(length), kind: partition, isolate: far }"
+        let options = ["--from", "far", "--at", "3s"]
+        return try XCTUnwrap(PrintedTrace.of(scenario(members: members, faults: cut), options))
+      }
+      let (delayed, failed) = (try trace(cutFor: "600ms"), try trace(cutFor: "4s"))
+      XCTAssertNil(delayed.error)
+      XCTAssertTrue(delayed.awaited.contains { $0.kind == "retransmissionWait" }, members)
+      XCTAssertTrue(delayed.conclusion.contains("for TCP to retransmit"), delayed.conclusion)
+      XCTAssertTrue(failed.steps.contains { $0.kind == "held" }, members)
+      XCTAssertTrue(failed.conclusion.contains("can commit later"), failed.conclusion)
+      XCTAssertFalse((delayed.steps + failed.steps).contains(where: \.lost), members)
+    }
+  }
+
   func testAWriteShowsItsTwoRoundTripsAndItsQuorum() throws {
     let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss)))
     XCTAssertEqual(trace.region, "far")

@@ -58,8 +58,14 @@ extension Engine {
     }
     // No stream leads to a peer that is down.
     guard connections[id].peer == nil || members[connections[id].member].isUp else { return false }
-    let roundTrip = network.roundTrip(of: path)
-    return update(id) { tcp, now in tcp.hold(message, roundTrip: roundTrip, at: now) }
+    return enqueue(message, in: id)
+  }
+
+  private mutating func enqueue(_ message: HeldMessage, in id: ConnectionID) -> Bool {
+    let roundTrip = network.roundTrip(of: connections[id].paths.out)
+    // Headers take no room in a socket.
+    let bytes = message.bytes - Self.frameBytes
+    return update(id) { tcp, now in tcp.hold(message, bytes: bytes, roundTrip: roundTrip, at: now) }
   }
 
   /// Handles the timer of a connection, unless it has been stopped or moved.
@@ -79,8 +85,7 @@ extension Engine {
   private mutating func retransmit(_ message: HeldMessage, over id: ConnectionID) {
     let (path, kind) = (connections[id].path(message.direction), connections[id].trafficKind)
     guard isFlowing(id), let arrival = sendBacklog(bytes: message.bytes, on: path, as: kind) else {
-      let roundTrip = network.roundTrip(of: path)
-      let isHeld = update(id) { tcp, now in tcp.hold(message, roundTrip: roundTrip, at: now) }
+      let isHeld = enqueue(message, in: id)
       return precondition(isHeld, "a connection has no room for a message that it has held")
     }
     switch message.content {

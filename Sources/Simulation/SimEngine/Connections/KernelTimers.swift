@@ -10,7 +10,7 @@ struct KernelTimers: Sendable {
   /// The time for which the host had been up when the run began.
   let uptime: SimDuration
   /// The period of the kernel's clock (kernel/Kconfig.hz, whose default is 250 Hz).
-  var jiffy: SimDuration = .milliseconds(4)
+  private static let jiffy: SimDuration = .milliseconds(4)
 
   /// Returns the timeout of a connection whose round trip is steady. Linux adds at least
   /// TCP_RTO_MIN for the variance (net/ipv4/tcp_input.c, tcp_rtt_estimator).
@@ -21,7 +21,7 @@ struct KernelTimers: Sendable {
   /// Returns when a timer for `wait` fires. Each level of the timer wheel is eight times as coarse
   /// as the one before, so a timer is up to an eighth late (kernel/time/timer.c, calc_wheel_index).
   func expiry(after wait: SimDuration, at now: SimTime) -> SimTime {
-    var granularity = jiffy.nanoseconds
+    var granularity = Self.jiffy.nanoseconds
     while wait.nanoseconds / granularity >= 63 { granularity *= 8 }
     let due = now + wait
     let intoSlot = (due + uptime).nanoseconds % granularity

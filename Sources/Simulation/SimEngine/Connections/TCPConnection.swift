@@ -15,7 +15,12 @@ struct TCPConnection<Message: Sendable>: Sendable {
     var timeout: SimDuration = .seconds(925)
     /// The time for which a message tries to open a closed connection; nil if it is lost at once.
     var dialTimeout: SimDuration?
+    /// The time after which it ends once a write has blocked on a full socket; nil for no limit.
+    var writeTimeout: SimDuration?
   }
+
+  /// The bytes that a new socket takes (net/ipv4/tcp_input.c, tcp_sndbuf_expand).
+  static var socketBuffer: Int { 87_040 }
 
   /// The messages that the connection has stopped holding, oldest first.
   enum Release: Sendable {
@@ -39,6 +44,7 @@ struct TCPConnection<Message: Sendable>: Sendable {
   private let timers: KernelTimers
   private var phase: Phase = .open
   private var held: [Message] = []
+  private var heldBytes: Int = 0
   /// The wait that follows the next retransmission if that fails.
   private var backoff: SimDuration = .zero
   /// The time at which the connection ends unless it makes progress.
@@ -61,7 +67,6 @@ struct TCPConnection<Message: Sendable>: Sendable {
   var isFlowing: Bool { phase == .open && !isCut }
   /// Whether the connection waits for a retransmission.
   var isStalled: Bool { phase != .open && phase != .closed }
-  var heldCount: Int { held.count }
 
   /// Begins a cut. If the application sends heartbeats, the next of them stalls even an idle
   /// connection, and the timeout counts from now.
@@ -80,7 +85,9 @@ struct TCPConnection<Message: Sendable>: Sendable {
   }
 
   /// Takes a message that cannot leave now. Returns false if the connection is full or closed.
-  mutating func hold(_ message: Message, roundTrip: SimDuration, at now: SimTime) -> Bool {
+  mutating func hold(_ message: Message, bytes: Int, roundTrip: SimDuration, at now: SimTime)
+    -> Bool
+  {
     if phase == .open {
       stall(roundTrip: roundTrip, at: now)
     } else if phase == .closed, let timeout = settings.dialTimeout {
@@ -88,6 +95,11 @@ struct TCPConnection<Message: Sendable>: Sendable {
     }
     guard isStalled, held.count < settings.capacity else { return false }
     held.append(message)
+    heldBytes += bytes
+    if heldBytes > Self.socketBuffer, let timeout = settings.writeTimeout {
+      givesUpAt = min(givesUpAt, now + timeout)
+      deadline = deadline.map { min($0, now + timeout) }
+    }
     return true
   }
 
@@ -145,7 +157,7 @@ struct TCPConnection<Message: Sendable>: Sendable {
     if isStalled { lastStall = lastStall.lowerBound..<now }
     if isStalled, !isCut { lastResumption = now }
     let messages = held
-    held = []
+    (held, heldBytes) = ([], 0)
     reset()
     return messages
   }

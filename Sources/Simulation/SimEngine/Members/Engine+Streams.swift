@@ -16,10 +16,11 @@ extension Engine {
       let group = groups[cluster(of: member)]
       for (position, peer) in group.members.enumerated() {
         let back = runtimes[peer].toPeer[self.position(of: member)]
-        for out in [runtimes[member].toPeer[position], runtimes[member].appendsToPeer[position]] {
+        for ofAppends in [false, true] {
+          let out = (ofAppends ? runtimes[member].appendsToPeer : runtimes[member].toPeer)[position]
           _ = addConnection(
             over: (out, back), from: member, to: peer, isReliable: network.isReliable((out, back)),
-            group.plan.streamSettings)
+            group.plan.streamSettings(ofAppends: ofAppends))
         }
       }
     }
@@ -66,7 +67,12 @@ extension GroupPlan {
   /// timeout is set on a dialer that net/http ignores (client/pkg/transport/timeout_transport.go),
   /// which leaves TCP's ten keepalive periods of 30 s. Without a stream, a message opens a new
   /// connection (rafthttp/peer.go, pick).
-  fileprivate var streamSettings: HostedConnection.TCP.Settings {
-    .init(timeout: .seconds(version.minor < 5 ? 5 : 300), dialTimeout: peerDialTimeout)
+  ///
+  /// Every release closes a stream on which a write has blocked for 5 s (ConnWriteTimeout). That is
+  /// simulated only for appends, because a closed socket would still deliver its proposals.
+  fileprivate func streamSettings(ofAppends: Bool) -> HostedConnection.TCP.Settings {
+    .init(
+      timeout: .seconds(version.minor < 5 ? 5 : 300), dialTimeout: peerDialTimeout,
+      writeTimeout: ofAppends ? .seconds(5) : nil)
   }
 }
