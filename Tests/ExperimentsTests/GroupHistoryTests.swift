@@ -31,6 +31,10 @@ final class GroupHistoryTests: XCTestCase {
       ScenarioFault(
         kind: .partition(from: [.region(0)], to: [.region(1)], bothWays: true),
         start: .at(.seconds(3)), duration: nil, text: "cut r0"),
+      // This ends connections that hold messages.
+      ScenarioFault(
+        kind: .crash(.leader(group: 0)), start: .at(.milliseconds(3_500)), duration: nil,
+        text: "crash leader"),
     ]
     return builder.plan
   }

@@ -4,8 +4,8 @@ extension Metric {
     .unrecovered, .stillBlockedBy, .callDowntimeBy, .callDowntimeOverlap, .callLeg,
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
-    .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact, .addedDelay,
-    .retransmissionWait,
+    .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
+    .retransmissionWait, .addedDelay,
     .lagBy,
   ]
 

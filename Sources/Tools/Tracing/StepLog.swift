@@ -17,6 +17,8 @@ final class TracedStep {
   var wait: String = "waits"
   /// The median delay of the link that a message took, in nanoseconds; nil for other steps.
   var linkDelay: Int64?
+  /// Whether a message took a connection that was recovering from a retransmission timeout.
+  var followsTimeout: Bool = false
 
   init(_ step: Diagram.Step, cause: TracedStep?) { (self.step, self.cause) = (step, cause) }
 
@@ -118,6 +120,7 @@ final class StepLog {
   /// its sender.
   func splitOffStall(of connection: ConnectionID, from message: TracedStep) {
     precondition(steps.last === message, "the message is not the latest step")
+    message.followsTimeout = run.engine.isRecovering(connection)
     let stall = run.engine.lastStall(of: connection)
     let released = stall.upperBound.nanoseconds
     guard stall.contains(SimTime(nanoseconds: message.start)), released <= now,
@@ -237,7 +240,7 @@ final class StepLog {
 
   /// Returns for how much of `period` the current leader led, but its messages to `member` were in
   /// a stalled connection.
-  private func timeWithoutLeaderStream(of member: MemberIndex, in period: Range<Int64>) -> Int64 {
+  func timeWithoutLeaderStream(of member: MemberIndex, in period: Range<Int64>) -> Int64 {
     guard members.contains(member), let leader = run.engine.groups[cluster].leader,
       leader != member, let elected = run.engine.runtimes[leader].electedAt
     else { return 0 }

@@ -153,7 +153,7 @@ final class CauseTests: XCTestCase {
 
   func testAnElectionForcedByAReturningMember() throws {
     try LongRun.require()
-    let cut = fault(#""kind": "partition", "isolate": "aws:ap-southeast-1""#, for: "8s")
+    let cut = fault(#""kind": "partition", "isolate": "aws:ap-southeast-1""#, for: "6s")
     try check(
       [stretched, "groups.0.leader=aws:us-east-1", "groups.0.preVote=false", cut],
       names: "groups.preVote", cure: "true", .unserved)

@@ -46,7 +46,25 @@ final class OrdinaryCauseTests: XCTestCase {
         """
       check(try screen(yaml), has: "TCP holds until it retransmits", not: "election")
       check(try screen(yaml, "faults.0.for=11s"), has: "TCP's backoff", not: "lost requests")
+      check(try screen(yaml, "faults.0.for=3s"), has: "and none fails", not: "time out")
+      let loss = yaml.replacing(
+        "partition, isolate: b", with: "linkLoss, between: [a, b], loss: 100%")
+      check(try screen(loss, "faults.0.for=3s"), has: "packet loss", not: "time out")
     }
+  }
+
+  func testAPutThatCommitsWithoutAnAnswerIsReported() throws {
+    let yaml = """
+      duration: 20s
+      regions: [a, { name: b, rtt: { a: 80ms } }]
+      groups: [{ name: etcd, members: { a: 3 } }]
+      faults: [{ at: 5s, for: 3s, kind: partition, isolate: b }]
+      steps:
+        - { at: 6s, do: put, object: x, value: blue, from: b, timeout: 1s }
+        - { at: 7s, do: put, object: x, value: green, from: a }
+      """
+    check(try screen(yaml), has: "and replaces green", not: "is answered")
+    check(try screen(yaml, "faults.0.for=14s"), has: "gets no answer", not: "still commits")
   }
 
   func testNoTimerIsBlamedForCandidatesWithOldLogs() throws {

@@ -119,6 +119,16 @@ final class EarlierReleaseTests: XCTestCase {
       rows.map { $0["phase"] as? String }.prefix(2), [nil, "normal"], stage.complained)
   }
 
+  /// The command lines whose scenario expects a result that was wrong, with their exit codes today.
+  ///
+  /// These expect that a put is lost which a follower forwards into a cut of 4 s. A real etcd
+  /// commits such writes after the cut, as in `one-way-follower` of Benchmarks/real.
+  private static let correctedStatuses: [String: String] = [
+    "fedsim run stretched.yaml --seeds 1 --chart objects --accessible --expect 'store.alarms <= 0'":
+      "1",
+    "fedsim compare stretched.yaml federated.yaml --seeds 1 --chart objects,latency": "1",
+  ]
+
   /// Returns the lines of `commands.txt` in `folder`.
   private func commandLines(in folder: String) throws -> [(status: String, command: String)] {
     try read("\(folder)/commands.txt").split(separator: "\n").filter { $0.first != "#" }.map {
@@ -141,7 +151,8 @@ final class EarlierReleaseTests: XCTestCase {
         let command = isQuick ? released + " --quick" : released
         let result = try programs.run("REPO='\(Repository.root.path)'; \(command)", in: folder)
         // An input that the release refused as invalid may be accepted now.
-        let accepted = status == "65" ? [status, "0"] : [status]
+        let accepted =
+          status == "65" ? [status, "0"] : [Self.correctedStatuses[released] ?? status]
         XCTAssertTrue(
           accepted.contains("\(result.status)"),
           "`\(command)` exits with \(result.status), not \(status)\n\(result.output.suffix(600))")

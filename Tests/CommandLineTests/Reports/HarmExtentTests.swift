@@ -46,7 +46,9 @@ final class HarmExtentTests: XCTestCase {
 
   func testWritesThatWaitedForALostQuorumHaveNoLatencyAndNoSuccessInTheChart() throws {
     let lost = try outcome(
-      etcd(members: "a: 2, b: 1", "faults: [{ at: 5s, for: 10s, kind: regionLoss, region: a }]"))
+      etcd(
+        members: "a: 2, b: 1", load: ", members: nearestOnly",
+        "faults: [{ at: 5s, for: 10s, kind: regionLoss, region: a }]"))
     XCTAssertEqual(Scorecard(lost)[.of(.write, .fault)]?.isUnanswered, true)
     XCTAssertTrue(verdict(lost).contains("in any region"), verdict(lost))
     let shares = StoryChart.successes(in: lost.runs[0], ofCalls: false)

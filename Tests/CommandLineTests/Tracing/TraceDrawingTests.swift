@@ -37,7 +37,7 @@ final class TraceDrawingTests: XCTestCase {
       let (delayed, failed) = (try trace(cutFor: "600ms"), try trace(cutFor: "4s"))
       XCTAssertNil(delayed.error)
       XCTAssertTrue(delayed.awaited.contains { $0.kind == "retransmissionWait" }, members)
-      XCTAssertTrue(delayed.conclusion.contains("for TCP to retransmit"), delayed.conclusion)
+      XCTAssertTrue(delayed.conclusion.contains("TCP to retransmit"), delayed.conclusion)
       XCTAssertTrue(failed.steps.contains { $0.kind == "held" }, members)
       XCTAssertTrue(failed.conclusion.contains("can commit later"), failed.conclusion)
       XCTAssertFalse((delayed.steps + failed.steps).contains(where: \.lost), members)

@@ -102,7 +102,8 @@ final class MemberChoiceTests: XCTestCase {
     )
     let rows: [(keepAlive: SimDuration?, outage: ClosedRange<Double>)] = [
       (nil, 0.9...1.2), (.seconds(6), 6...7.2), (.seconds(40), 10...11.2),
-      (.seconds(900), 13.5...15),
+      // TCP retransmits after 13 s and 26 s, so this outage lasts until the run ends.
+      (.seconds(900), 15.9...16),
     ]
     for row in rows {
       let result = try run(.serializableGet, cut) {

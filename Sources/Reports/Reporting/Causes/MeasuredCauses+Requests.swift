@@ -33,8 +33,12 @@ extension MeasuredCauses {
       .apiDowntime, "the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
       isRecovery: true, stages.map(\.part))
     let last = run.remainingBlockers(of: .downtimeStage, figure.filter).first(where: isOwn)
-    // Members reconnect by themselves, so that wait is only the end of the partition's harm.
-    let blocking = stages.first { $0.stage.rawValue == last?[.kind] && $0.stage != .reconnecting }
+    // TCP recovers by itself, so these waits are only the end of the partition's harm.
+    var passing: [DowntimeStage] = [.reconnecting, .clientRetransmission]
+    if stages.contains(where: { $0.stage == .reconnecting }) {
+      passing += [.unknownLeader, .catchUp]
+    }
+    let blocking = stages.first { $0.stage.rawValue == last?[.kind] && !passing.contains($0.stage) }
     found?.blame(remaining: [blocking?.part.cause])
     return found
   }

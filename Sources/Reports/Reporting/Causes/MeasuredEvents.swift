@@ -170,10 +170,23 @@ struct MeasuredEvents {
     )
     let needsDisk = ![.serializableRead, .lookup].contains(measured.quantity)
     let lasting = scope.length(in: outcome) / (measured.isTail ? 100 : 4)
+    // The backlog of a member that was cut off fills only its own connection.
+    let hasBacklog = worst(.outOfContact) > 0
     let queue = Bottleneck(in: outcome, scope, waitingAtLeast: time / 8, lasting: lasting) {
-      needsDisk || ![.slowDisk, .diskThroughput, .apply].contains($0)
+      if hasBacklog, [.window, .slowStart].contains($0) { return false }
+      return needsDisk || ![.slowDisk, .diskThroughput, .apply].contains($0)
     }
     return queue?.kind == .slowDisk ? .slowDisk : queue?.cause
+  }
+
+  /// A sentence on a downtime that has only delayed requests; nil if there is none.
+  private var delayedRequests: String? {
+    let failed = outcome.total(.operationsFailed) &+ outcome.total(.apiFailed)
+    guard card.showsHarm(.apiDowntime), !card.isUnended(.apiDowntime), failed == 0,
+      outcome.hasData(.retransmissionWait)
+    else { return nil }
+    let longest = PlainNumber.duration(outcome.histogram(.retransmissionWait).max)
+    return "API requests wait up to \(longest) for TCP to retransmit, and none fails."
   }
 
   /// Returns what the control plane went through, and what it did not do. The causes of the
@@ -183,7 +196,7 @@ struct MeasuredEvents {
     let isExplained = explained.contains { card[$0]?.value == nil && $0 != .dataLoss }
     let rollout =
       isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
-    var found = [rollout, newQuorum].compactMap(\.self) + federationEvents
+    var found = [rollout, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     if harms.contains(.leasesLost), !explained.contains(.leasesLost),
       let why = reason(for: .leasesLost)

@@ -56,7 +56,10 @@ extension ObjectRun {
 
   private func predicate(of request: Request, on object: String) -> String {
     guard request.sent != nil else { return "is not sent before the run ends" }
-    guard request.isAnswered else { return "gets no answer, because \(obstacle(to: request))" }
+    guard request.isAnswered else {
+      let commit = unansweredCommit(of: request, on: object).map { ", but \($0)" } ?? ""
+      return "gets no answer, because \(obstacle(to: request))\(commit)"
+    }
     if request.lostTo != nil { return defeat(of: request, on: object) }
     let found = request.value.map { "returns \($0)" } ?? "finds no object"
     let place = shortName(request.place)
@@ -69,6 +72,27 @@ extension ObjectRun {
       return "\(found), which is up to date when it is answered at "
         + "\((request.ended ?? 0).instantText), but \(expected?.value ?? "") was expected"
     }
+  }
+
+  /// Returns a clause on the effect of a `write` that got no answer; nil if the strips show none
+  /// that could not be that of another step.
+  private func unansweredCommit(of write: Request, on object: String) -> String? {
+    guard write.action != .get, let sent = write.sent,
+      let history = run.objects.first(where: { $0.name == object })
+    else { return nil }
+    let changes = history.strips.flatMap { zip($0.periods, $0.periods.dropFirst()) }
+    let effects = changes.filter { old, new in
+      new.value == write.value && old.value != write.value && new.condition != .notRecorded
+    }
+    guard let (old, new) = effects.min(by: { $0.1.start < $1.1.start }), new.start >= sent else {
+      return nil
+    }
+    let authors = history.requests.filter {
+      $0.action == write.action && $0.value == write.value && $0.sent ?? .max <= new.start
+    }
+    guard authors.count == 1 else { return nil }
+    let effect = old.value.map { " and \(write.value == nil ? "removes" : "replaces") \($0)" } ?? ""
+    return "it still commits at \(PlainNumber.duration(new.start))\(effect)"
   }
 
   private func obstacle(to request: Request) -> String {

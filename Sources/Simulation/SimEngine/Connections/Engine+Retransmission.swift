@@ -76,6 +76,7 @@ extension Engine {
     case .deliver(let messages, let isNew):
       disruptions.lastRetransmission = now
       if !isNew, connections[id].isReliable { shrinkWindows(of: id, holding: messages) }
+      if !messages.isEmpty { traceRetransmission(of: id) }
       for message in messages { retransmit(message, over: id) }
     case .lose(let messages): discard(messages, of: id)
     case nil: break
@@ -94,6 +95,11 @@ extension Engine {
     case .owner(let event, _, let actor):
       schedule(wrapped: event, at: arrival, .client, actor: actor)
     }
+  }
+
+  private func traceRetransmission(of id: ConnectionID) {
+    let (origin, member) = (network.source(of: connections[id].paths.out), connections[id].member)
+    trace(.retransmitted(between: [origin.region, region(of: member)], in: cluster(of: member)))
   }
 
   /// Shrinks the congestion window of each end that has timed out. If the connection holds no

@@ -53,6 +53,11 @@ extension Engine {
   /// Returns whether the member's process has died without the client's knowledge.
   public func isHalfOpen(_ id: ConnectionID) -> Bool { connections[id].tcp.isHalfOpen }
 
+  /// Returns whether its congestion window is still recovering from a retransmission timeout.
+  public func isRecovering(_ id: ConnectionID) -> Bool {
+    connections[id].dataPaths.contains { network.streams[Int($0.index)].afterTimeout != nil }
+  }
+
   /// Returns the time of the next retransmission; nil unless the connection is stalled.
   public func nextRetransmission(of id: ConnectionID) -> SimTime? {
     isStalled(id) ? connections[id].tcp.deadline : nil

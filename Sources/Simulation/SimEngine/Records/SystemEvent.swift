@@ -11,6 +11,8 @@ public enum SystemEvent: Sendable {
   case sampled
   /// A counter has grown by this amount, or a distribution has got this value.
   case measured(Metric, Labels, Int64)
+  /// A connection to a member, between these regions, has begun to send the messages that it held.
+  case retransmitted(between: [Int], in: ClusterID)
 
   /// Something happened to the followed object in a cluster.
   case object(ObjectEvent, in: ClusterID)

@@ -60,7 +60,7 @@ extension ClientContext {
     if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
       return leaderlessStage(of: cluster, clusters)
     }
-    if engine.isServing(entry), isBackingOff(load, entry) { return .clientRetransmission }
+    if let stage = stageOfConnection(from: load, to: entry) { return stage }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
       if hasAlternative { return .clientTimeout }
       if engine.runtimes[entry].startsAt != nil { return .startUp }
@@ -87,9 +87,14 @@ extension ClientContext {
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
   }
 
-  /// Returns whether only TCP's backoff keeps the clients of `load` from reaching `member`.
-  func isBackingOff(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
-    loads[load].members.contains(member) && engine.isBackingOff(loads[load].connection(to: member))
+  /// Returns why the connection to a serving `member` is stalled although no partition cuts it; nil
+  /// if it is not. Packet loss counts as slow requests, whose cause is found in the links' queues.
+  private func stageOfConnection(from load: LoadIndex, to member: MemberIndex) -> DowntimeStage? {
+    let connection = loads[load].connection(to: member)
+    guard engine.isStalled(connection), engine.isServing(member),
+      !engine.isCut(loads[load].path(to: member))
+    else { return nil }
+    return engine.isBackingOff(connection) ? .clientRetransmission : .slowRequests
   }
 
   /// Returns what keeps `member` from following `leader`; nil if it does.

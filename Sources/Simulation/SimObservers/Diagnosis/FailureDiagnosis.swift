@@ -72,7 +72,7 @@ struct FailureDiagnosis: Sendable {
       for member in context.loads[load].endpoints.members {
         if context.engine.isCut(context.loads[load].path(to: member)) {
           lastCut[Route(load: load, member: member)] = context.now
-        } else if context.isBackingOff(load, member) {
+        } else if context.engine.isBackingOff(context.loads[load].connection(to: member)) {
           lastBackoff[Route(load: load, member: member)] = context.now
         }
       }

@@ -77,6 +77,8 @@ final class OutageTracer {
       log.add(.etcd, .campaign, key: name, at: now) {
         "\($0.counting("pre-vote challenges", "pre-votes challenge")) the running leader \(name)"
       }
+    case .system(.retransmitted(let regions, let cluster)) where isShown(cluster):
+      recordRetransmission(between: regions)
     case .system(let event):
       recordControlPlane(event)
       recordFederation(event)
@@ -105,6 +107,14 @@ final class OutageTracer {
     let period = failedCalls[index].period
     failedCalls[index].period = min(period.lowerBound, time)...max(period.upperBound, time)
     failedCalls[index].count += 1
+  }
+
+  private func recordRetransmission(between regions: [Int]) {
+    let names = regions.sorted().distinct.map(plan.shortName(ofRegion:))
+    let link = (names.count == 1 ? "within " : "between ") + names.listed
+    log.add(.etcd, .retransmission, key: link, at: now) {
+      "TCP's retransmission resumes \($0.counting("connection", "connections")) \(link)"
+    }
   }
 
   private func isShown(_ cluster: ClusterID) -> Bool {

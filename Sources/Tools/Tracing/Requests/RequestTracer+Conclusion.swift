@@ -126,10 +126,18 @@ extension RequestTracer {
     if let lane = step.step.shape.lanes.last, log.timeDown(lane, in: step.start..<step.end) > 0 {
       return "the paused \(log.name(of: MemberIndex(lane))) to resume"
     }
+    if step.followsTimeout { return "TCP's slow start after the cut" }
     if log.plan.losesPackets { return "messages that are retransmitted or queued" }
     return request.kind.isWrite && load.valueSize >= 50_000
       ? "sending \(Int64(load.valueSize).grouped) bytes with limited bandwidth"
       : "messages that queue for bandwidth or a processor"
+  }
+
+  /// Returns whether the member's connection from its leader was stalled for most of `wait`.
+  private func isHeldByTCP(_ wait: TracedStep) -> Bool {
+    guard let lane = wait.step.shape.lanes.first else { return false }
+    let stalled = log.timeWithoutLeaderStream(of: MemberIndex(lane), in: wait.start..<wait.end)
+    return stalled * 2 > wait.duration
   }
 
   private var earlierAttempts: String {
@@ -155,7 +163,9 @@ extension RequestTracer {
         path?.quorum?.members.count ?? 0 > 2 ? "the last member of its quorum" : "its quorum"
       return "the leader's round trip to \(quorum) (\(follower))"
     case .fsync, .diskWait: return "fsyncs"
-    case .retransmissionWait: return "TCP to retransmit after the fault"
+    case .retransmissionWait: return "the cut to end and TCP to retransmit"
+    case .previousRead where isHeldByTCP(step):
+      return "the previous ReadIndex round, which TCP holds"
     case .previousRead: return Self.previousRound
     case .leaderWait: return "a leader to be elected"
     case .processor, .processorWait: return "the processor of \(names[0])"
