@@ -26,6 +26,26 @@ final class EngineTests: XCTestCase {
     }
   }
 
+  func testAPathIsNotClearUntilItsConnectionHasRetransmitted() throws {
+    var builder = PlanBuilder(roundTripsInMilliseconds: [[0, 100], [100, 0]])
+    builder.groups = [PlanBuilder.group(regions: [0], disks: [.milliseconds(1)], leader: 0)]
+    var engine = try Engine(plan: builder.plan, seed: 1, ownerActors: 1, objectOwner: nil)
+    let (member, client) = (MemberIndex(0), Station(region: 1, zone: 0, key: 1))
+    let paths = engine.openPaths(between: client, and: engine.runtimes[member].station)
+    let connection = engine.openConnection(over: paths, to: member)
+    engine.setRegion(1, isLost: true, survivors: [])
+    let ping = Ping.sent(1, 2)
+    engine.hold(bytes: 200, in: connection, .out, for: ActorID(member), arrival: ping, loss: nil)
+    engine.setRegion(1, isLost: false, survivors: [])
+    XCTAssertFalse(engine.isClear(paths.out) || engine.isClear(paths.back))
+    var arrived: [Ping?] = []
+    while let delivery = engine.advance(until: .zero + .seconds(1)) {
+      if case .owner(let event) = delivery { arrived.append(event.payload(as: Ping.self)) }
+    }
+    XCTAssertEqual(arrived, [ping])
+    XCTAssertTrue(engine.isClear(paths.out) && engine.isClear(paths.back))
+  }
+
   func testRequestIDsIdentifyTheirOwners() {
     let owners: [RequestOwner] = [
       .client(OperationID(slot: 0, generation: 0)), .nobody, .operatorStep(0, token: 0),

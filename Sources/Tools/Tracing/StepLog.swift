@@ -22,6 +22,8 @@ final class TracedStep {
 
   init(_ step: Diagram.Step, cause: TracedStep?) { (self.step, self.cause) = (step, cause) }
 
+  /// Whether the step is a message that a stalled connection has held.
+  var wasHeld: Bool { cause?.step.kind == .retransmissionWait }
   var start: Int64 { step.start }
   var end: Int64 { step.end }
   var duration: Int64 { end - start }
@@ -239,10 +241,11 @@ final class StepLog {
   }
 
   /// Returns for how much of `period` the current leader led, but its messages to `member` were in
-  /// a stalled connection.
+  /// a stalled connection. Returns zero while a partition still separates them.
   func timeWithoutLeaderStream(of member: MemberIndex, in period: Range<Int64>) -> Int64 {
     guard members.contains(member), let leader = run.engine.groups[cluster].leader,
-      leader != member, let elected = run.engine.runtimes[leader].electedAt
+      leader != member, run.engine.reaches(member, from: leader),
+      let elected = run.engine.runtimes[leader].electedAt
     else { return 0 }
     let overlaps = [false, true].map { ofAppends -> Int64 in
       let stream = run.engine.stream(from: leader, to: member, ofAppends: ofAppends)

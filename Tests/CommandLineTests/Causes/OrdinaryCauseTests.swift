@@ -53,6 +53,19 @@ final class OrdinaryCauseTests: XCTestCase {
     }
   }
 
+  func testRetransmissionToAFollowerOutsideTheQuorumIsNotBlamed() throws {
+    let yaml = """
+      duration: 40s
+      regions: [a, { name: b, rtt: { a: 100ms } }]
+      groups: [{ name: etcd, members: { a: 2, b: 1 }, leader: a-a, electionTimeout: 5s }]
+      load: [{ from: a, arrivals: { poisson: 30/s } }]
+      faults:
+        - { at: 10s, for: 6s, kind: partition, isolate: b }
+        - { at: 16s, for: 8s, kind: slowDisk, target: a, extra: 700ms }
+      """
+    check(try screen(yaml), has: "slowed-down disk", not: "TCP holds")
+  }
+
   func testAPutThatCommitsWithoutAnAnswerIsReported() throws {
     let yaml = """
       duration: 20s

@@ -6,8 +6,9 @@ import FedsimText
 struct ObjectFindings {
   let runs: [ObjectRun]
 
-  /// For each scenario, its first read with an unexpected result, and then its first request
-  /// without an answer, its first stale read and its first write that has lost a conflict.
+  /// For each scenario, its first read with an unexpected result, and then a request without an
+  /// answer (the last that commits, or else the first), its first stale read and its first write
+  /// that has lost a conflict.
   var harms: [VerdictLine] {
     runs.flatMap { source in
       source.clauses.map { clause in
@@ -37,8 +38,10 @@ extension ObjectRun {
   fileprivate var clauses: [String] {
     let unexpected = expectations.filter { $0.failedSeeds.contains(run.seed) }
       .compactMap(\.rule.answer?.step)
+    let late = requests.filter { unansweredCommit(of: $0.request, on: $0.object) != nil }
     let kinds: [(Request) -> Bool] = [
-      { unexpected.contains($0.step) }, { $0.sent != nil && !$0.isAnswered },
+      { unexpected.contains($0.step) }, { $0.step == late.last?.request.step },
+      { $0.sent != nil && !$0.isAnswered },
       { $0.condition == .stale }, { $0.lostTo != nil },
     ]
     let all = requests
@@ -77,7 +80,7 @@ extension ObjectRun {
   /// Returns a clause on the effect of a `write` that got no answer; nil if the strips show none
   /// that could not be that of another step.
   private func unansweredCommit(of write: Request, on object: String) -> String? {
-    guard write.action != .get, let sent = write.sent,
+    guard write.action != .get, !write.isAnswered, let sent = write.sent,
       let history = run.objects.first(where: { $0.name == object })
     else { return nil }
     let changes = history.strips.flatMap { zip($0.periods, $0.periods.dropFirst()) }

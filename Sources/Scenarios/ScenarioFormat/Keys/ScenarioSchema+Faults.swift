@@ -117,7 +117,8 @@ extension ScenarioSchema {
             + "the run to fit them.")
       ]),
     .init(
-      "partition", "Drops all packets between two sets of regions or members.",
+      "partition",
+      "Drops all packets between two sets of regions or members. TCP retransmits them.",
       [
         Key.manual(
           "isolate", endpoints,

@@ -96,14 +96,12 @@ extension ClientContext {
   /// Emits how long `operation` was in flight while a connection that it needed was stalled.
   func measureRetransmissionWait(of operation: Operation) {
     guard operation.isMeasured, !operation.kind.namesService else { return }
-    var needed = [loads[operation.load].connection(to: operation.contactedMember)]
+    let connection = loads[operation.load].connection(to: operation.contactedMember)
+    var wait = engine.timeStalled(connection, since: operation.intended)
     if !operation.kind.isSerializableRead {
-      needed += engine.streamsToQuorum(from: operation.member)
+      wait = max(wait, engine.timeStalled(operation.member, since: operation.intended))
     }
-    let ended = needed.map(engine.lastStall).filter { $0.upperBound <= now }
-    let waits = ended.map { $0.upperBound - max($0.lowerBound, operation.intended) }
-    guard let wait = waits.max(), wait > .zero else { return }
-    emitRetransmissionWait(wait, of: operation.load)
+    if wait > .zero { emitRetransmissionWait(wait, of: operation.load) }
   }
 
   public func emitRetransmissionWait(_ wait: SimDuration, of load: LoadIndex) {

@@ -67,6 +67,12 @@ extension Engine {
   /// distant future.
   public func lastStall(of id: ConnectionID) -> Range<SimTime> { connections[id].tcp.lastStall }
 
+  /// Returns how much of that period lies between `start` and now.
+  public func timeStalled(_ id: ConnectionID, since start: SimTime) -> SimDuration {
+    let stall = lastStall(of: id)
+    return max(.zero, min(stall.upperBound, now) - max(stall.lowerBound, start))
+  }
+
   /// Returns the latest time at which the connection began to flow after a stall; zero for never.
   public func lastResumption(of id: ConnectionID) -> SimTime { connections[id].tcp.lastResumption }
 }

@@ -33,18 +33,24 @@ extension Engine {
     ConnectionID(runtimes[member].firstStream + 2 * position(of: peer) + (ofAppends ? 1 : 0))
   }
 
-  /// Returns the streams between `member` and the leader that it knows, or all streams of a leader.
-  public func streamsToQuorum(from member: MemberIndex) -> [ConnectionID] {
-    guard members[member].knownLeader != .none else { return [] }
+  /// Returns for how long since `start` stalled streams have kept `member` from its leader, or that
+  /// leader from a quorum.
+  public func timeStalled(_ member: MemberIndex, since start: SimTime) -> SimDuration {
+    guard members[member].knownLeader != .none else { return .zero }
     let group = groups[cluster(of: member)]
     let leader = group.member(of: members[member].knownLeader)
-    let followers = member == leader ? group.members.filter { $0 != leader } : [member]
-    return followers.flatMap {
-      [
-        stream(from: $0, to: leader), stream(from: leader, to: $0),
-        stream(from: leader, to: $0, ofAppends: true),
+    func wait(for follower: MemberIndex) -> SimDuration {
+      guard follower != leader else { return .zero }
+      let streams = [
+        stream(from: follower, to: leader), stream(from: leader, to: follower),
+        stream(from: leader, to: follower, ofAppends: true),
       ]
+      return streams.map { timeStalled($0, since: start) }.max() ?? .zero
     }
+    let untilQuorum = group.members.map(wait).filter { limit in
+      hasQuorum(leader) { isRunning($0) && wait(for: $0) <= limit }
+    }
+    return max(wait(for: member), untilQuorum.min() ?? .zero)
   }
 
   /// Returns when a stream sends its next heartbeat; nil for the connection of a client.

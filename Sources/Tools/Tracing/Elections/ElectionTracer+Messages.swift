@@ -58,6 +58,8 @@ extension ElectionTracer {
     let campaign = campaign(of: log.member(message.from), at: sent.nanoseconds)
     let cause = message.type == .vote ? campaign?.votingStart : campaign?.opening
     let step = log.add(kind, label, message, sent: sent, after: cause)
+    // A request that TCP has held beyond its campaign does not explain why that failed.
+    if step.wasHeld, campaign?.isOver == true { return requests.append((step, message, nil)) }
     requests.append((step, message, campaign))
     guard let (failure, reason) = objection(to: message, before: before, after: after) else {
       return
@@ -124,7 +126,9 @@ extension ElectionTracer {
       // The candidate already had enough votes.
       for surplus in [step, request?.step] { surplus?.step.importance = .minor }
     }
-    guard let asked = request?.campaign, asked.isOver, asked.victory == nil else { return }
+    guard let asked = request?.campaign, asked.isOver, asked.victory == nil, !step.wasHeld else {
+      return
+    }
     // A candidate that has given way to another did not fail for want of this vote.
     if current != nil || before.lead == .none && before.term == message.term {
       asked.failures.append(.lateVotes)

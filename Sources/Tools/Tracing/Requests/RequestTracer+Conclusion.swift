@@ -18,7 +18,7 @@ extension RequestTracer {
     let time = PlainNumber.duration(latency)
     if let error = request.error {
       return ["\(opening) fails after \(time) with \"\(error)\"."]
-        + [obstacle, outage].compactMap(\.self)
+        + [obstacle, outage, stall(in: chain)].compactMap(\.self)
     }
     let parts = shares(of: chain).filter { $0.time * 20 >= latency }
     let texts = parts.map { "\(PlainNumber.duration($0.time)) for \($0.reason)" }
@@ -30,6 +30,12 @@ extension RequestTracer {
         : []
     return ["\(opening) takes \(time)" + (texts.isEmpty ? "." : ": \(texts.listed).")] + remarks
       + [absence(in: chain)].compactMap(\.self)
+  }
+
+  /// Returns a sentence on TCP if the failed request has mostly waited for it; otherwise nil.
+  private func stall(in chain: [TracedStep]) -> String? {
+    let wait = chain.first { $0.step.kind == .retransmissionWait && $0.duration * 2 > latency }
+    return wait.map { _ in "For most of that time, a connection waits for TCP to retransmit." }
   }
 
   /// A sentence that names a member which the failed request needed, and which was down or paused
