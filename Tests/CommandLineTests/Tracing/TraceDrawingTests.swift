@@ -44,6 +44,17 @@ final class TraceDrawingTests: XCTestCase {
     }
   }
 
+  /// The connections to "far" are retried after about 3 and 6 s, and "near" crashes between those.
+  func testAFailedWriteNamesTheBackoffThatPreventsAQuorum() throws {
+    let faults = """
+      { at: 2s, for: 3500ms, kind: partition, isolate: far }, \
+      { at: 5500ms, kind: crash, target: near }
+      """
+    let options = ["--from", "home", "--at", "5600ms", "--set", "load.timeout=500ms"]
+    let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: faults), options))
+    XCTAssertTrue(trace.conclusion.contains("A quorum needs members that"), trace.conclusion)
+  }
+
   func testAWriteShowsItsTwoRoundTripsAndItsQuorum() throws {
     let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: loss)))
     XCTAssertEqual(trace.region, "far")

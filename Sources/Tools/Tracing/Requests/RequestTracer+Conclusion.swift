@@ -1,6 +1,7 @@
 import FedsimExperiments
 import FedsimPlans
 import FedsimReporting
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 import FedsimText
@@ -32,10 +33,22 @@ extension RequestTracer {
       + [absence(in: chain)].compactMap(\.self)
   }
 
-  /// Returns a sentence on TCP if the failed request has mostly waited for it; otherwise nil.
+  /// Returns a sentence on TCP if the failed request has mostly waited for it, or if it still keeps
+  /// the cluster from a quorum; otherwise nil.
   private func stall(in chain: [TracedStep]) -> String? {
-    let wait = chain.first { $0.step.kind == .retransmissionWait && $0.duration * 2 > latency }
-    return wait.map { _ in "For most of that time, a connection waits for TCP to retransmit." }
+    if chain.contains(where: { $0.step.kind == .retransmissionWait && $0.duration * 2 > latency }) {
+      return "For most of that time, a connection waits for TCP to retransmit."
+    }
+    guard !request.kind.isSerializableRead, obstacleToQuorum == .reconnecting else { return nil }
+    return "A quorum needs members that still wait for TCP to retransmit after a cut."
+  }
+
+  /// What keeps the leader from committing, or the members from electing one; nil if nothing does.
+  private var obstacleToQuorum: DowntimeStage? {
+    guard let leader = log.run.engine.groups[log.cluster].reachableLeader else {
+      return log.run.engine.obstacleToElection(in: log.cluster)
+    }
+    return log.run.engine.obstacle(between: leader, andLeader: leader)
   }
 
   /// A sentence that names a member which the failed request needed, and which was down or paused
@@ -169,7 +182,7 @@ extension RequestTracer {
         path?.quorum?.members.count ?? 0 > 2 ? "the last member of its quorum" : "its quorum"
       return "the leader's round trip to \(quorum) (\(follower))"
     case .fsync, .diskWait: return "fsyncs"
-    case .retransmissionWait: return "the cut to end and TCP to retransmit"
+    case .retransmissionWait: return "TCP to retransmit on a stalled connection"
     case .previousRead where isHeldByTCP(step):
       return "the previous ReadIndex round, which TCP holds"
     case .previousRead: return Self.previousRound
