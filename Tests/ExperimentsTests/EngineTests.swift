@@ -32,10 +32,12 @@ final class EngineTests: XCTestCase {
     var engine = try Engine(plan: builder.plan, seed: 1, ownerActors: 1, objectOwner: nil)
     let (member, client) = (MemberIndex(0), Station(region: 1, zone: 0, key: 1))
     let paths = engine.openPaths(between: client, and: engine.runtimes[member].station)
-    let connection = engine.openConnection(over: paths, to: member)
+    let connection = engine.openConnection(
+      over: paths, to: member, isAlwaysReliable: false, onReset: Ping.sent(0, 0),
+      for: ActorID(member))
     engine.setRegion(1, isLost: true, survivors: [])
     let ping = Ping.sent(1, 2)
-    engine.hold(bytes: 200, in: connection, .out, for: ActorID(member), arrival: ping, loss: nil)
+    engine.hold(bytes: 200, in: connection, .out, for: ActorID(member), arrival: ping)
     engine.setRegion(1, isLost: false, survivors: [])
     XCTAssertFalse(engine.isClear(paths.out) || engine.isClear(paths.back))
     var arrived: [Ping?] = []

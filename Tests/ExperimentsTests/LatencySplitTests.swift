@@ -22,8 +22,9 @@ final class LatencySplitTests: XCTestCase {
     _ kind: LoadPlan.Operation, _ draws: inout Draws
   ) -> FedsimExperiments.Operation {
     var operation = FedsimExperiments.Operation(
-      load: LoadIndex(0), kind: kind, key: KeyID(1), value: Value(identity: 1, sizeInBytes: 1),
-      intended: time(&draws), isMeasured: true)
+      load: LoadIndex(0), client: ClientIndex(0), kind: kind, key: KeyID(1),
+      value: Value(identity: 1, sizeInBytes: 1),
+      intended: time(&draws), deadline: .distantFuture, isMeasured: true)
     operation.times.sent = time(&draws)
     operation.times.arrived = time(&draws)
     operation.times.processed = time(&draws)

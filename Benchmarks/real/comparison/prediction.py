@@ -28,20 +28,9 @@ class Prediction:
     values: dict[str, float | None]
 
 
-def hides_downtime(plan: Plan) -> bool:
-    """Returns whether keepalives, which fedsim counts as successes, could shorten a downtime."""
-    holders = {load.region for load in plan.loads if "lease" in load.mix}
-    return any(load.region in holders and "put" in load.mix for load in plan.loads)
-
-
 def predict(scenario: Scenario, fedsim: Fedsim) -> list[Prediction]:
     plan = scenario.plan
     result = fedsim.simulate({**scenario.adapted, "expect": _recording_rules(plan)}, SEEDS)
-    without_holders = result
-    if hides_downtime(plan):
-        holders = {load.name for load in plan.loads if "lease" in load.mix}
-        loads = [load for load in scenario.adapted["load"] if load["name"] not in holders]
-        without_holders = fedsim.simulate({**scenario.adapted, "load": loads}, SEEDS)
 
     predictions = {seed: Prediction([], {}) for seed in result["plan"]["seeds"]}
     for event in result["timeline"]:
@@ -49,8 +38,7 @@ def predict(scenario: Scenario, fedsim: Fedsim) -> list[Prediction]:
             leader = f"{event['cluster']}/{event['node']}"
             predictions[event["seed"]].elections.append(Election(event["tNs"] / 1e9, leader))
     for figure in figures_of(plan):
-        is_write_downtime = figure.kind is Kind.DOWNTIME and figure.subject == "write"
-        entries = _entries(figure, without_holders if is_write_downtime else result, plan)
+        entries = _entries(figure, result, plan)
         for seed, prediction in predictions.items():
             own = [entry for entry in entries if entry["seed"] == seed]
             prediction.values[figure.name] = _value(figure, own)

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from comparison.judgment import Row, Verdict
 from comparison.measurement import MEDIAN_SAMPLES, Measurement
-from comparison.prediction import SEEDS, hides_downtime
+from comparison.prediction import SEEDS
 from comparison.scenario import Scenario
 
 # The mark of each verdict that has one, and its explanation.
@@ -51,8 +51,6 @@ def describe(scenario: Scenario, runs: list[Measurement], rows: list[Row]) -> It
     for verdict, description in OMITTED.items():
         if count := sum(set(row.verdicts) == {verdict} for row in rows):
             yield f"Not shown: {description} ({count})."
-    if hides_downtime(scenario.plan):
-        yield "fedsim counts keepalives as writes, so its write downtime is without lease holders."
     for number, run in enumerate(runs, start=1):
         lateness = f"{run.late_p90_ms:g} ms at p90, and {run.late_max_ms:g} ms at most"
         yield f"Run {number} used {run.client}. Timers were late by {lateness}."

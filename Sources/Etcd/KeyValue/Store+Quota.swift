@@ -63,7 +63,15 @@ extension Store {
     let isThere = place < alarms.count && alarms[place] == alarm
     guard isThere != request.isRaised else { return done(.none) }
     if request.isRaised { alarms.insert(alarm, at: place) } else { alarms.remove(at: place) }
+    if request.isRaised, options.usesPages { grownTo = max(grownTo, bytesInUse + largestLeaf) }
     return done(.alarmed)
+  }
+
+  /// The size of the largest leaf of the history, which holds at least two versions. bbolt copies a
+  /// leaf before it frees the old one, so the file is that much larger than its contents. This
+  /// matters only at the quota, where it takes the room that the refused write has left.
+  private var largestLeaf: Int64 {
+    (log.start..<log.end).reduce(4_096) { max($0, 2 * options.size(of: log[$1].value)) }
   }
 
   /// Gives the space of forgotten versions back to the file system (etcdctl defrag). Of one member

@@ -38,6 +38,16 @@ extension Member {
     submit(Entry(data: data), request: request, at: now, books: &books, output: &output)
   }
 
+  /// Gives up the newest proposal that waits for a leader at `deadline`, if it is that of `request`.
+  package mutating func limitWaitForLeader(of request: MemberRequestID, until deadline: SimTime) {
+    if leaderless.last?.request == request { leaderless[leaderless.count - 1].until = deadline }
+  }
+
+  /// Returns whether all proposals from `time` on have been waiting for a leader.
+  package func hasHeldProposals(since time: SimTime) -> Bool {
+    leaderless.first.map { $0.since <= time } ?? false
+  }
+
   /// Proposes a client's entry, or keeps it until a leader is known.
   mutating func submit(
     _ entry: Entry, request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
@@ -48,7 +58,7 @@ extension Member {
       return
     }
     guard node.lead != .none else {
-      leaderless.append((request, entry, now))
+      leaderless.append((request, entry, now, now + options.requestTimeout))
       return
     }
     propose(entry, request: request, at: now, books: &books, output: &output)

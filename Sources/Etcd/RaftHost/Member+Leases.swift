@@ -52,9 +52,7 @@ extension Member {
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) -> [KeyLeaseID] {
     let expired = lessor.takeExpired(now: now.nanoseconds)
-    if options.server.confirmsBeforeRevoking, !expired.isEmpty,
-      now - lastTick > options.heartbeat * Self.ticksOfIdleness
-    {
+    if !expired.isEmpty, mustConfirmLeadership(at: now) {
       if revokes.unconfirmed.isEmpty { reads.next.append(.leadership) }
       revokes.unconfirmed += expired
     } else {
@@ -63,6 +61,13 @@ extension Member {
     proposeRevokes(at: now, books: &books, output: &output)
     runLoop(at: now, books: &books, output: &output)
     return expired
+  }
+
+  /// Returns whether the leader confirms its leadership with a linearizable read before it renews or
+  /// revokes a lease (etcd server.go, ensureLeadership).
+  package func mustConfirmLeadership(at now: SimTime) -> Bool {
+    options.server.confirmsBeforeRevoking
+      && now - lastTick > options.heartbeat * Self.ticksOfIdleness
   }
 
   /// Ticks without which a leader doubts that it still leads (etcd server.go, isActive).

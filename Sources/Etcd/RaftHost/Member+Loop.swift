@@ -230,7 +230,7 @@ extension Member {
     let held = heldProposals
     heldProposals.removeAll()
     for message in held { take(message, at: now, books: &books) }
-    for (request, entry, since) in leaderless where now - since < options.requestTimeout {
+    for (request, entry, _, until) in leaderless where now < until {
       propose(entry, request: request, at: now, books: &books, output: &output)
     }
     leaderless.removeAll(keepingCapacity: true)

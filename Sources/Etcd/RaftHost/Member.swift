@@ -40,7 +40,7 @@ public struct Member: Sendable {
   var lease: LeaderLease
   /// Writes that came while no leader was known (etcd blocks them in Propose), and those that
   /// other members passed on (etcd rafthttp/peer.go, propc).
-  var leaderless: [(request: MemberRequestID, entry: Entry, since: SimTime)] = []
+  var leaderless: [(request: MemberRequestID, entry: Entry, since: SimTime, until: SimTime)] = []
   var heldProposals: [Message] = []
   /// When its loop last counted a tick, and when the log's write under way began.
   var lastTick = SimTime.zero

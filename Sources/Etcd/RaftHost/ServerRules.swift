@@ -24,6 +24,10 @@ public struct ServerRules: Equatable, Sendable {
   /// Whether a leader whose ticks were delayed confirms its leadership before it revokes leases
   /// (server.go, ensureLeadership).
   public var confirmsBeforeRevoking = false
+  /// Whether a leader applies its committed entries before it renews a lease for its own client, if
+  /// it knows that lease and if it does not (v3_server.go, LeaseRenew).
+  package var appliesBeforeRenewingKnownLease: Bool = false
+  package var appliesBeforeRenewingUnknownLease: Bool = false
   /// Whether revoking a lease forces a backend commit (lessor.go, Revoke).
   public var commitsOnLeaseRevocation = false
   /// The duration of a forced backend commit, as after a lease revocation or a compaction batch

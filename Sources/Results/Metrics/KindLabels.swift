@@ -53,6 +53,25 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case unknownLeader
   /// A partition is over, but the clients' connection still waits for TCP's next retransmission.
   case clientRetransmission
+  /// A member accepts connections again, but the clients wait before they dial it.
+  case clientBackoff
+}
+
+/// What kept a lost lease from being renewed. These are the `kind` labels of `Metric.leasesLostBy`.
+package enum RenewalObstacle: String, CaseIterable, Sendable {
+  /// No member accepts the holder's connections, or one would and the holder waits before it dials.
+  case noConnection, clientBackoff
+  /// The holder's stream stays with a member that is paused, cut off or gone.
+  case silentMember
+  /// The stream is blocked by a renewal that was forwarded to such a leader.
+  case silentLeader
+  case noLeader
+  case backendBlocked
+  /// A leader whose Raft loop is stalled confirms its leadership first.
+  case leadershipCheck
+  /// The leader first applies the entries that are committed.
+  case applyBacklog
+  case slowResponse
 }
 
 /// A resource for which work had to queue. These are the `kind` labels of `Metric.queueWait`.

@@ -5,7 +5,7 @@ extension Metric {
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
-    .retransmissionWait, .addedDelay,
+    .retransmissionWait, .leasesLostBy, .addedDelay,
     .lagBy,
   ]
 
@@ -116,6 +116,11 @@ extension Metric {
     [.region], needs: [.load],
     meaning: "Time for which a successful request or a watch waited until TCP retransmitted on a "
       + "connection that a cut had stalled.")
+  public static let leasesLostBy: Metric = Metric(
+    .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower, [.region, .kind],
+    needs: [.load],
+    meaning: "Number of lost leases, by what held up their renewal for longest. `kind` is one of "
+      + RenewalObstacle.allCases.map(\.rawValue).joined(separator: ", ") + ".")
   public static let addedDelay: Metric = Metric(
     .distribution, "network.addedDelay", "delay added by a fault", .duration, .lower,
     [.kind, .from, .to],

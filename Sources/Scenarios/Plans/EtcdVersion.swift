@@ -85,4 +85,11 @@ public struct EtcdVersion: Equatable, Sendable, CustomStringConvertible {
   /// Whether a leader that was stalled confirms its leadership before it revokes expired leases
   /// (server.go, ensureLeadership).
   public var confirmsBeforeRevoking: Bool { hasFix(since: [4: 31, 5: 13, 6: 0]) }
+
+  /// Whether a leader applies its committed entries before it renews its own client's lease
+  /// (v3_server.go, waitAppliedIndex).
+  package var appliesBeforeRenewing: Bool { hasFix(since: [4: 20, 5: 3, 6: 0]) }
+
+  /// Whether it skips that wait for a lease that it knows (the feature gate FastLeaseKeepAlive).
+  package var hasFastKeepAlives: Bool { minor >= 7 }
 }

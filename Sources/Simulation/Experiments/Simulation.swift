@@ -39,7 +39,7 @@ struct Simulation {
     switch delivery {
     case .memberEvent: break
     case .memberStarted(let member): system.handleStart(of: member)
-    case .memberRemoved(let member): system.retire(member, hostSurvives: true)
+    case .memberRemoved(let member): system.retire(member)
     case .owner(let event):
       if let event = event.payload(as: OperatorEvent.self) {
         operators.handle(event, &system)

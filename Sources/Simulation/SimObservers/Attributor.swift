@@ -101,7 +101,7 @@ struct Attributor {
   private func lowerBound(
     of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex
   ) -> Attribution.Floor {
-    var servers = load.endpoints.members.filter { group.members.contains($0) }
+    var servers = load.initialEndpoints.members.filter { group.members.contains($0) }
     if servers.isEmpty { servers = [group.firstMember] }
     switch load.plan.memberChoice {
     case .inTurn: break

@@ -46,6 +46,8 @@ struct ClientMetrics: Sendable {
     let region: Int
     /// The time from which the load starts no further operations.
     let stop: SimTime
+    /// False for lease holders beside writers, whose outage their open streams would hide.
+    let countsByKind: Bool
     /// The counts by index in `Windows.all`.
     var counts: [Counts]
     /// The latencies by index in `Windows.all`, then in `latencyMetrics`. Those of the whole run
@@ -92,6 +94,7 @@ struct ClientMetrics: Sendable {
         LoadMeasurements(
           cluster: cluster, region: load.region,
           stop: load.during.map { .zero + $0.end } ?? .distantFuture,
+          countsByKind: !plan.holdsLeasesBesideWriters(load),
           counts: windows.all.map { _ in Counts() },
           windowLatencies: windows.all.map { _ in PhaseMeasurements().latencies })
       })
@@ -122,7 +125,8 @@ struct ClientMetrics: Sendable {
     updateCounts(load, at: now) { $0.offered += 1 }
     // A lease or a watch goes on after its load has stopped starting new ones.
     let stop = now < loads[load].stop ? loads[load].stop : .distantFuture
-    outages[loads[load].cluster][loads[load].region].recordOffer(request, at: now, until: stop)
+    outages[loads[load].cluster][loads[load].region].recordOffer(
+      request, byKind: loads[load].countsByKind, at: now, until: stop)
     while offeredIn.count <= slot { offeredIn.append(.normal) }
     offeredIn[slot] = phases.recordOffer(of: load, at: now)
   }
@@ -136,7 +140,8 @@ struct ClientMetrics: Sendable {
       loads[load].cluster, loads[load].region, now - operation.intended
     )
     if succeeded {
-      outages[cluster][region].recordSuccess(isRead: isRead, at: now, latency: latency)
+      outages[cluster][region].recordSuccess(
+        isRead: isRead, byKind: loads[load].countsByKind, at: now, latency: latency)
       updateCounts(load, at: now) {
         $0.completed += 1
         if !isRead { $0.completedWrites += 1 }
@@ -264,6 +269,16 @@ struct ClientMetrics: Sendable {
     for load in loads.indices {
       setLost(false, load, at: end)
       outages[loads[load].cluster][loads[load].region].finish(at: end)
+    }
+  }
+}
+
+extension Plan {
+  fileprivate func holdsLeasesBesideWriters(_ load: LoadPlan) -> Bool {
+    guard load.mix.contains(where: { $0.operation == .lease }) else { return false }
+    return loads.contains { other in
+      other.region == load.region && other.target == load.target && other.during == nil
+        && other.mix.contains(where: \.operation.changesObjects)
     }
   }
 }

@@ -97,8 +97,11 @@ struct RegionOutages: Sendable {
 
   init(from start: SimTime) { meters = Array(repeating: OutageMeter(from: start), count: 3) }
 
-  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime, until stop: SimTime) {
-    meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time, until: stop)
+  /// A request that is not counted `byKind` is neither a read nor a write.
+  mutating func recordOffer(
+    _ request: RequestSnapshot, byKind: Bool, at time: SimTime, until stop: SimTime
+  ) {
+    if byKind { meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time, until: stop) }
     meters[2].recordOffer(request, at: time, until: stop)
   }
 
@@ -106,8 +109,8 @@ struct RegionOutages: Sendable {
     for i in meters.indices { meters[i].recordFailure(id, operation) }
   }
 
-  mutating func recordSuccess(isRead: Bool, at time: SimTime, latency: SimDuration) {
-    meters[isRead ? 0 : 1].recordSuccess(at: time, latency: latency)
+  mutating func recordSuccess(isRead: Bool, byKind: Bool, at time: SimTime, latency: SimDuration) {
+    if byKind { meters[isRead ? 0 : 1].recordSuccess(at: time, latency: latency) }
     meters[2].recordSuccess(at: time, latency: latency)
   }
 

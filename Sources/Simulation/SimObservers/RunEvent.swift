@@ -50,6 +50,8 @@ public struct EndedRequest: Sendable {
 
 /// A stage of one attempt at a request.
 public enum RequestStage: Sendable {
+  /// The client has no connection, not even to `member`, which is its nearest endpoint.
+  case waitsForConnection(to: MemberIndex)
   /// The client sent an attempt to `member`, over a link whose median delay is `delay`.
   case sent(to: MemberIndex, over: ConnectionID, delay: SimDuration)
   /// The request reached a member, or left the queue of that member's processor.

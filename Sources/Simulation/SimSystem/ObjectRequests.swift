@@ -97,9 +97,9 @@ struct ObjectRequests: ClientKind {
   /// Returns the nearest voter that accepts a connection, as a new client would find it, or the
   /// nearest member if none does.
   private func member(for load: LoadIndex, _ context: ClientContext) -> MemberIndex {
-    let members = context.loads[load].endpoints.members
+    let members = context.clients[load.client].endpoints.members
     return members.first {
-      context.canConnect(load, to: $0) && !context.engine.members[$0].node.isLearner
+      context.canConnect(load.client, to: $0) && !context.engine.members[$0].node.isLearner
     } ?? members[0]
   }
 

@@ -10,9 +10,10 @@ extension SimulatedSystem {
       context.scheduleArrival(of: load, after: engine.now)
       startOperation(of: load)
     case .thinkTimeEnded(let load): startOperation(of: load)
-    case .retry(let id): context.retry(id)
-    case .requestArrived(let id): if context.receiveRequest(id) { serve(id) }
-    case .requestProcessed(let id): serve(id)
+    case .retry(let id): if context.operations[id].failure != nil { context.retry(id) }
+    case .requestArrived(let attempt):
+      if context.receiveRequest(attempt) { serve(attempt.operation) }
+    case .requestProcessed(let id): if context.operations[id].hasArrived { serve(id) }
     case .responseReady(let id): context.sendResponse(id)
     case .forwardedResponseArrived(let id, let isFailure):
       context.relayResponse(id, isFailure: isFailure)
@@ -21,20 +22,10 @@ extension SimulatedSystem {
     case .failureArrived(let id): if !context.retryAfterFailure(id) { complete(id, .failed) }
     case .serverDeadline(let member): context.expireRequests(at: member)
     case .clientDeadline(let load): expireOperations(of: load)
-    case .keepAliveTimeout(let load, let member):
-      for id in context.closeIfUnresponsive(load, member) { abort(id, .silent) }
     case .heldRequestArrived(let attempt):
       if let write = context.receiveHeldRequest(attempt) { serveAbandoned(write) }
-    case .heldMessageLost(let attempt):
-      if context.loseHeldMessage(attempt) { abort(attempt.operation, .reset) }
     case .connectionRetried(let attempt): context.offerRequestAgain(attempt)
     }
-  }
-
-  /// Ends the current attempt at `id`, whose connection has ended.
-  private mutating func abort(_ id: OperationID, _ failure: RequestFailure) {
-    context.operations[id].abort(failure)
-    if !context.retryAfterFailure(id) { complete(id, .failed) }
   }
 
   /// Executes a write whose client has given up. Nobody gets its response.
@@ -46,6 +37,7 @@ extension SimulatedSystem {
       } else {
         context.execute(id, at: member)
       }
+      context.limitWaitForLeader(of: id, at: member)
     }
     context.endServing(abandoned: id)
   }
@@ -63,7 +55,7 @@ extension SimulatedSystem {
     for id in context.loads[load].deadlines.removeAll() where context.operations.contains(id) {
       complete(id, .abandoned)
     }
-    for connection in context.loads[load].connections { engine.close(connection) }
+    context.stopClients(of: load)
     context.emit(.clientsLost(load))
   }
 
@@ -75,25 +67,32 @@ extension SimulatedSystem {
   }
 
   private mutating func serve(_ id: OperationID) {
-    guard let member = context.admit(id), !intercept(id, at: .admitted(member)) else { return }
-    context.execute(id, at: member)
+    guard let member = context.admit(id) else { return }
+    if !intercept(id, at: .admitted(member)) { context.execute(id, at: member) }
+    context.limitWaitForLeader(of: id, at: member)
   }
 
   private mutating func expireOperations(of load: LoadIndex) {
     context.loads[load].hasDeadlineEvent = false
     while let id = context.nextExpiredOperation(of: load) {
       if !intercept(id, at: .timedOut) {
-        context.avoidIfUnusable(context.operations[id].member, for: load)
+        context.avoidIfUnusable(context.operations[id].member, for: context.operations[id].client)
       }
-      context.closeIfDead(connectionOf: id)
-      context.operations[id].failure = .deadline
-      complete(id, .failed)
+      if context.findsConnectionDead(id) {
+        abandonConnection(of: context.operations[id].subchannel)
+      }
+      if intercept(id, at: .givingUp) {
+        context.extendDeadline(of: id)
+      } else {
+        context.operations[id].failure = .deadline
+        complete(id, .failed)
+      }
     }
     context.scheduleDeadline(of: load)
   }
 
   /// Lets the owner of `id` act at `stage`. Returns whether it replaced the default behavior.
-  private mutating func intercept(_ id: OperationID, at stage: OperationStage) -> Bool {
+  mutating func intercept(_ id: OperationID, at stage: OperationStage) -> Bool {
     guard let owner = context.operations[id].owner else { return false }
     let kind = kindIndex(of: owner)
     return kinds[kind].intercept(id, at: stage, &context)

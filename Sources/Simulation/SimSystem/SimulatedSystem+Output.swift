@@ -50,6 +50,8 @@ extension SimulatedSystem {
     case (.nobody, _): break
     // The client has timed out, or has moved on to another member.
     case (.client(let id), _) where context.operations.member(serving: id) != member: break
+    // The lessors have seen the result of the read with which a leader confirms its leadership.
+    case (.client(let id), _) where context.operations[id].kind == .lease: break
     case (.client(let id), .applied(let write)): context.respond(to: id, with: write, from: member)
     case (.client(let id), .read(let trace)): context.respond(toRead: id, trace, from: member)
     case (.client(let id), .refused(let reason)):

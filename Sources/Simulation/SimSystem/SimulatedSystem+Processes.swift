@@ -13,6 +13,7 @@ extension SimulatedSystem {
     context.servers[member].copying.reset()
     notifyClients(of: .memberCrashed(member, hostSurvives: hostSurvives))
     context.dropRequests(at: member, resetsConnections: hostSurvives)
+    context.closeConnections(at: member, hostSurvives: hostSurvives)
     context.federation?.handleCrash(of: member, &context.engine)
   }
 
@@ -41,17 +42,25 @@ extension SimulatedSystem {
   }
 
   /// Stops `member` permanently, and removes it from the clients' endpoints.
-  public mutating func retire(_ member: MemberIndex, hostSurvives: Bool) {
-    crash(member, hostSurvives: hostSurvives)
+  public mutating func retire(_ member: MemberIndex) {
+    crash(member, hostSurvives: true)
     engine.setRetired(member, true)
-    for load in context.loads.indices { context.loads[load].endpoints.disable(member) }
+    context.setEndpoint(member, isListed: false)
+  }
+
+  /// Destroys the host of `member`. Its clients are not told.
+  mutating func destroy(_ member: MemberIndex) {
+    engine.setDestroyed(member, true)
+    crash(member, hostSurvives: false)
+    engine.setRetired(member, true)
   }
 
   /// Starts a new or restored member, and adds it to the clients' endpoints.
   mutating func startAndAddToEndpoints(_ member: MemberIndex) {
     engine.setRetired(member, false)
+    engine.setDestroyed(member, false)
     restart(member)
-    for load in context.loads.indices { context.loads[load].endpoints.enable(member) }
+    context.setEndpoint(member, isListed: true)
   }
 
   /// Takes down `region` with its members, pods and clients, or ends one such loss. It comes back
@@ -66,6 +75,10 @@ extension SimulatedSystem {
     }
     for member in engine.members.indices where engine.region(of: member) == region {
       setDown(member, isLost, hostSurvives: false)
+    }
+    for client in context.clients.indices
+    where !isLost && context.loads[context.clients[client].load].isLost(with: region) {
+      context.restart(client)
     }
     context.federation?.setRegion(region, isLost: isLost, &context.engine)
     notifyClients(of: .regionChanged(region, isLost: isLost))

@@ -75,6 +75,7 @@ public struct SimulatedSystem {
   /// Passes an event to the clients or to the federation, whichever scheduled it.
   public mutating func handle(_ event: OwnerEvent) {
     if let event = event.payload(as: RequestEvent.self) { return handle(event) }
+    if let event = event.payload(as: ConnectionEvent.self) { return handle(event) }
     if let event = event.payload(as: FederationEvent.self) {
       context.federation?.handle(event, &context.engine)
     } else {

@@ -170,6 +170,8 @@ public struct EtcdRequest: Sendable {
   public let server: Int
   public let id: ObjectID
   public let operation: Operation
+  /// The time at which its call times out, which cancels the request.
+  public let deadline: SimTime
   /// The call that waits for the request, in the server's table of calls.
   let slot: UInt32
   let generation: UInt32

@@ -134,7 +134,8 @@ extension APIServer {
       calls[slot]?.response.etcdWrites += 1
     }
     let request = EtcdRequest(
-      server: index, id: calls[slot]?.request.id ?? 0, operation: operation, slot: slot,
+      server: index, id: calls[slot]?.request.id ?? 0, operation: operation,
+      deadline: calls[slot]?.deadline ?? context.now, slot: slot,
       generation: calls.generation(of: slot))
     context.effects.append(.etcd(request))
   }

@@ -44,6 +44,11 @@ extension KubernetesCluster {
     servers[machine].isReady(at: now) && !isFaulty(server(on: machine))
   }
 
+  /// Returns whether the process of the API server on `machine` has started.
+  public func isServerRunning(on machine: Int, at now: SimTime) -> Bool {
+    servers[machine].isServing(at: now)
+  }
+
   /// Returns whether a manager of `kind` runs its controllers, beside an API server that is ready.
   public func runsControllers(of kind: ManagerKind, at now: SimTime) -> Bool {
     guard let machine = leaderMachine(of: kind) else { return false }

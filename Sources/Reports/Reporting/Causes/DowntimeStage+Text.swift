@@ -28,6 +28,7 @@ extension DowntimeStage {
     case .clientCutOff: "an unreachable member"
     case .reconnecting: "TCP's backoff"
     case .clientRetransmission: "TCP's backoff at the clients"
+    case .clientBackoff: "the clients' reconnection"
     case .oldLog: "candidates with old logs"
     case .staleLeader: "a leader without a majority"
     case .unknownLeader: "no word from the leader"

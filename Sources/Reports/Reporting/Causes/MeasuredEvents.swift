@@ -56,11 +56,7 @@ struct MeasuredEvents {
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
-    if row == .leasesLost {
-      let cause = RootCause(
-        .setting(.leaseTTL), "keepalives that do not get through within the TTL", .leaseTTL)
-      return Reason(cause, in: outcome)
-    }
+    if row == .leasesLost { return Reason(outcome.causeOfLostLeases, in: outcome) }
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
@@ -189,6 +185,15 @@ struct MeasuredEvents {
     return "API requests wait up to \(longest) for TCP to retransmit, and none fails."
   }
 
+  /// A sentence on a NOSPACE alarm that was raised again after a step had disarmed it.
+  private var returningAlarm: String? {
+    guard outcome.clusters.contains(where: { worst(.alarms, Labels(.cluster, $0.name)) > 1 }) else {
+      return nil
+    }
+    return "The NOSPACE alarm returns after it is disarmed. To free space, compact the history and "
+      + "`defragment` every member before `disarmAlarm`."
+  }
+
   /// Returns what the control plane went through, and what it did not do. The causes of the
   /// `explained` rows have been given already.
   func effects(besides explained: [ScoreRow]) -> [String] {
@@ -196,7 +201,8 @@ struct MeasuredEvents {
     let isExplained = explained.contains { card[$0]?.value == nil && $0 != .dataLoss }
     let rollout =
       isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
-    var found = [rollout, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
+    var found =
+      [rollout, returningAlarm, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     if harms.contains(.leasesLost), !explained.contains(.leasesLost),
       let why = reason(for: .leasesLost)

@@ -86,6 +86,7 @@ struct StageCauses {
     case .reconnecting: Blocker.reconnecting.part(0, in: outcome).cause
     case .clientRetransmission:
       RootCause(.stage(stage), "clients that wait for TCP's next retransmission", nil)
+    case .clientBackoff: .clientBackoff
     case .clientTimeout
     where outcome.settings[.keepAlive] != nil && !outcome.hasData(.keepAliveTimeouts):
       RootCause(
@@ -150,6 +151,9 @@ struct StageCauses {
 }
 
 extension RootCause {
+  static let clientBackoff: RootCause = RootCause(
+    .stage(.clientBackoff), "gRPC's backoff before the clients connect again", nil)
+
   /// The cause of requests that a cut has delayed, but not failed.
   static let retransmission: RootCause = RootCause(
     .blocker(.reconnecting), "messages that TCP holds until it retransmits after the fault", nil)

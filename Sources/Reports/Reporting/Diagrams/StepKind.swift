@@ -4,7 +4,7 @@ package enum StepKind: String, Sendable {
   case fault, faultStart, faultEnd, stepStart, stepEnd, up, down, end
 
   // Waits.
-  case wait, diskWait, processorWait, leaderWait, held, retransmissionWait
+  case wait, diskWait, processorWait, leaderWait, held, retransmissionWait, connectionWait
 
   // A write or a read.
   case request, relay, processor, forward, append, fsync, ack, commit, commitNotice, previousRead

@@ -84,7 +84,9 @@ package final class TracedRun {
   /// Records the arrival of a message of the followed request, before it is handled.
   private func recordArrival(_ event: RequestEvent, of operation: Operation) {
     switch event {
-    case .requestArrived where !engine.runtimes[operation.member].isPaused:
+    case .requestArrived(let attempt)
+    where simulation.system.context.operations.isCurrent(attempt)
+      && !engine.runtimes[operation.member].isPaused:
       pending.append(.request(.arrived(at: operation.member)))
     case .forwardedResponseArrived: pending.append(.request(.relayed))
     case .responseArrived: pending.append(.request(.responseArrived(error: nil)))
@@ -106,15 +108,19 @@ package final class TracedRun {
       return
     }
     let operation = simulation.system.context.operations[id]
+    if operation.isWaitingForConnection {
+      pending += events + [.request(.waitsForConnection(to: operation.member))]
+      previous = nil
+      return
+    }
     let isNewAttempt =
       previous?.times.sent != operation.times.sent || previous?.attempts != operation.attempts
     let before = isNewAttempt ? nil : previous
     if isNewAttempt {
-      let (member, load) = (
-        operation.contactedMember, simulation.system.context.loads[operation.load]
-      )
-      let delay = engine.network.medianDelay(of: load.path(to: member).out)
-      pending.append(.request(.sent(to: member, over: load.connection(to: member), delay: delay)))
+      let subchannel = simulation.system.context.clients[operation.subchannel]
+      let delay = engine.network.medianDelay(of: subchannel.path.out)
+      pending.append(
+        .request(.sent(to: operation.contactedMember, over: subchannel.connection, delay: delay)))
       isWaitingForReadRound = false
     }
     if operation.times.processed != before?.times.processed ?? .zero {

@@ -7,17 +7,41 @@ import FedsimSimKernel
 
 // Sending and retrying requests, as etcd's client library does.
 extension ClientContext {
-  /// The limit on attempts at a read, and the pause between them (client/v3/options.go,
+  /// The limit on attempts at a call, and the pause between them (client/v3/options.go,
   /// defaultUnaryMaxRetries and defaultBackoffWaitBetween).
   private static let maxAttempts: UInt8 = 100
   private static let retryPause: SimDuration = .milliseconds(25)
-  /// The pause before a client dials again after "connection refused" (gRPC's base backoff).
-  private static let redialPause: SimDuration = .seconds(1)
 
-  /// Sends an attempt at the operation `id` to `member`, or to its load's next endpoint.
-  public mutating func send(_ id: OperationID, to member: MemberIndex? = nil) {
+  /// Sends an attempt at the operation `id` to its client's next endpoint.
+  public mutating func send(_ id: OperationID) {
+    if operations[id].kind.namesService {
+      return send(id, to: nextEndpoint(of: operations[id].load))
+    }
+    guard now < operations[id].deadline else {
+      waitForConnection(id)
+      return failAtClient(id, .deadline)
+    }
+    guard let member = nextReadyEndpoint(of: operations[id].client) else {
+      return waitForConnection(id)
+    }
+    send(id, to: member)
+  }
+
+  /// Keeps `id` in its client until a connection is ready (client/v3/options.go, WaitForReady).
+  /// Meanwhile it counts as an attempt at the nearest endpoint, which no member answers.
+  public mutating func waitForConnection(_ id: OperationID) {
+    let (endpoints, now) = (clients[operations[id].client].endpoints, now)
+    operations[id].beginAttempt(at: endpoints.knownMembers.first ?? endpoints.members[0], now)
+    (operations[id].isWaitingForConnection, operations[id].isAnswered) = (true, true)
+  }
+
+  private mutating func failAtClient(_ id: OperationID, _ failure: RequestFailure) {
+    operations[id].abort(failure)
+    schedule(RequestEvent.failureArrived(id), for: operations[id].load, at: now)
+  }
+
+  public mutating func send(_ id: OperationID, to member: MemberIndex) {
     let (load, now) = (operations[id].load, now)
-    let member = member ?? nextEndpoint(of: load)
     operations[id].beginAttempt(at: member, now)
     if loads[load].plan.failsOver, operations[id].kind.isWrite {
       operations[id].key = engine.keys.key(
@@ -28,8 +52,7 @@ extension ClientContext {
     }
     let payload = payloadBytes(of: id)
     guard payload < RequestFailure.largestRequest else {
-      operations[id].failure = .tooLargeToSend
-      return schedule(RequestEvent.failureArrived(id), for: load, at: now)
+      return failAtClient(id, .tooLargeToSend)
     }
     transmitRequest(id, bytes: Engine.requestBytes + payload)
   }
@@ -41,12 +64,12 @@ extension ClientContext {
       return holdRequest(id, bytes: bytes)
     }
     let delivery = loads[load].requestHop.delivery(of: arrival)
-    schedule(RequestEvent.requestArrived(id), for: member, at: delivery)
+    schedule(RequestEvent.requestArrived(operations.attempt(at: id)), for: member, at: delivery)
   }
 
   public mutating func retry(_ id: OperationID, at member: MemberIndex? = nil) {
     operations[id].attempts &+= 1
-    send(id, to: member)
+    if let member { send(id, to: member) } else { send(id) }
   }
 
   /// Returns the bytes of the values in the current request of the operation `id`.
@@ -68,7 +91,7 @@ extension ClientContext {
   /// request: the next of a chain, or the next step of a guarded update.
   public mutating func receiveResponse(_ id: OperationID) -> Bool {
     let member = operations[id].member
-    loads[operations[id].load].endpoints.answered(member)
+    clients[operations[id].client].endpoints.answered(member)
     if operations[id].kind != .update || !advanceUpdate(id) {
       guard operations[id].requestsLeft > 0 else { return true }
       operations[id].requestsLeft -= 1
@@ -79,8 +102,12 @@ extension ClientContext {
     }
     // The client has no connection to the member of another cluster that a request was forwarded
     // to.
-    let entry = operations[id].forwarder ?? member
-    send(id, to: loads[operations[id].load].plan.memberChoice == .inTurn ? nil : entry)
+    let entry = operations[id].subchannel
+    if loads[operations[id].load].plan.memberChoice != .inTurn, clients[entry].isReady {
+      send(id, to: entry.member)
+    } else {
+      send(id)
+    }
     return false
   }
 
@@ -96,34 +123,43 @@ extension ClientContext {
   }
 
   /// Handles an error at the client, and returns whether it tries again. A write whose outcome is
-  /// unknown is never sent again.
+  /// unknown is never sent again (client/v3/retry_interceptor.go).
   public mutating func retryAfterFailure(_ id: OperationID) -> Bool {
     // An error of an earlier attempt can arrive after the next attempt has been sent.
     guard let failure = operations[id].failure else { return true }
-    guard !loads[operations[id].load].plan.isClientOfSteps else { return false }
-    let (load, member, now) = (operations[id].load, operations[id].member, now)
-    let isConnectionLost = failure == .reset || failure == .silent
-    if failure == .refused || isConnectionLost {
-      loads[load].endpoints.failed(member, at: now)
-    } else if failure != .learner {
-      avoidIfUnusable(member, for: load)
+    let (load, client, member) = (operations[id].load, operations[id].client, operations[id].member)
+    guard !loads[load].plan.isClientOfSteps else { return false }
+    if operations[id].kind.namesService { return retryLookup(id, after: failure) }
+    if failure != .learner { avoidIfUnusable(member, for: client) }
+    // A keepalive is not a call, and its error ends its stream.
+    guard operations[id].kind != .lease, operations[id].attempts < Self.maxAttempts else {
+      return false
     }
-    probeAvoidedMembers(load)
-    let hasAttemptsLeft = operations[id].attempts < Self.maxAttempts
-    let canMoveOn = failure == .refused || failure == .learner || isConnectionLost && isReading(id)
-    if failure.isRepeatable, isReading(id), hasAttemptsLeft {
+    let isRepeatable = isReading(id) || operations[id].isRepeatableWrite
+    if failure == .notProposed {
+      retry(id)
+    } else if failure.isUnavailable, isRepeatable {
       schedule(RequestEvent.retry(id), for: load, at: now + Self.retryPause)
-    } else if failure == .leaderChanged, hasAttemptsLeft {
-      let other = loads[load].endpoints.next(after: member, at: now)
-      retry(id, at: other ?? loads[load].endpoints.next(at: now))
-    } else if canMoveOn, let other = loads[load].endpoints.next(after: member, at: now) {
+    } else if failure == .learner, let other = readyEndpoint(of: client, after: member) {
       retry(id, at: other)
-    } else if failure == .refused, !operations[id].kind.namesService {
-      // Clients of etcd wait for a connection indefinitely (client/v3/options.go, WaitForReady).
-      schedule(RequestEvent.retry(id), for: load, at: now + Self.redialPause)
+    } else if failure == .refused {
+      // Another cluster has refused a forwarded request. The forwarder keeps no connection to it.
+      schedule(RequestEvent.retry(id), for: load, at: now + Dialer.firstBackoff)
     } else {
       return false
     }
+    return true
+  }
+
+  /// Repeats the lookup of a service at the next member, if its own has crashed. Returns whether
+  /// it does.
+  private mutating func retryLookup(_ id: OperationID, after failure: RequestFailure) -> Bool {
+    let (client, member) = (operations[id].client, operations[id].member)
+    guard [.refused, .reset, .learner].contains(failure) else { return false }
+    if failure != .learner { avoid(member, for: client) }
+    probeAvoidedMembers(client)
+    guard let other = clients[client].endpoints.next(after: member, at: now) else { return false }
+    retry(id, at: other)
     return true
   }
 }

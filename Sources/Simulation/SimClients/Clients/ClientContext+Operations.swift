@@ -59,7 +59,9 @@ extension ClientContext {
   ) -> OperationID {
     engine.beginMeasuringIfOverdue()
     let operation = Operation(
-      load: load, owner: owner, kind: kind, key: key, value: value, intended: now,
+      load: load, client: load.client, owner: owner, kind: kind, key: key, value: value,
+      intended: now,
+      deadline: now + loads[load].timeout,
       isMeasured: engine.isMeasuring, requestsLeft: UInt16(loads[load].plan.chain - 1))
     let id = operations.insert(operation)
     if operation.isMeasured { emit(.operationOffered(RequestSnapshot(id, operation))) }
@@ -76,6 +78,7 @@ extension ClientContext {
     if outcome == .succeeded, engine.disruptions.lastRetransmission > operation.intended {
       measureRetransmissionWait(of: operation)
     }
+    if outcome != .succeeded { rememberIfUncertain(id, operation) }
     let update = operation.kind == .update ? updates.take(id) : nil
     emit(.operationEnded(id, index: endedOperations.count, outcome, update))
     endedOperations.append(operation)
@@ -94,6 +97,13 @@ extension ClientContext {
     }
     loads[load].hasDeadlineEvent = true
     schedule(RequestEvent.clientDeadline(load), for: load, at: max(deadline, now))
+  }
+
+  /// Lets `id`, which has reached the timeout of its load, wait for another.
+  public mutating func extendDeadline(of id: OperationID) {
+    let load = operations[id].load
+    operations[id].deadline = now + loads[load].timeout
+    loads[load].deadlines.append(id, deadline: operations[id].deadline)
   }
 
   /// Returns the oldest operation of `load` that is in flight past its deadline.

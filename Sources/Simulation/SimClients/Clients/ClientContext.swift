@@ -22,6 +22,7 @@ public struct ClientContext {
   /// The cluster that executes the writes of all clients; nil if each has its own objects.
   let objectOwner: ClusterID?
   public var loads: IndexedTable<LoadIndex, Load>
+  public var clients: IndexedTable<ClientIndex, EtcdClient> = IndexedTable()
   public var endpoints: EndpointTable
   /// The routes that the nodes of each cluster last got from an API server. Never iterated.
   var lastRoutes: [DiscoveredRoute: [SiteEndpoints]] = [:]
@@ -31,8 +32,10 @@ public struct ClientContext {
   public var operations: OperationTable = OperationTable()
   /// The guarded updates in flight. Never iterated.
   public var updates: [OperationID: GuardedUpdate] = [:]
-  /// The writes that stalled connections hold. Never iterated.
+  /// The writes that stalled connections and paused members hold. Their order is never used.
   public var heldWrites: [OperationID: HeldWrite] = [:]
+  /// The failed writes that may still commit; nil if nobody watches for them.
+  public var uncertainWrites: UncertainWrites?
   /// The acknowledged versions that each member of the only cluster lacks; nil if there are several
   /// clusters or no read can be stale.
   var memberLedger: StalenessLedger?
@@ -60,6 +63,11 @@ public struct ClientContext {
       objectOwner: plan.federation?.owner)
     var loads = IndexedTable<LoadIndex, Load>()
     for load in plan.loads { loads.append(try Load(load, &engine)) }
+    for (index, load) in zip(loads.indices, loads) {
+      clients.append(EtcdClient(index.client, of: index, load, at: load.station, &engine))
+    }
+    let hasWatchers = plan.loads.contains { $0.mix.contains { $0.operation == .watch } }
+    uncertainWrites = hasWatchers ? UncertainWrites() : nil
     (isFederated, objectOwner) = (plan.federation != nil, plan.federation?.owner)
     looksUpEndpoints = plan.federation != nil && plan.kubernetesServices.isEmpty
     servers = IndexedTable(engine.runtimes.map { RequestServer($0, in: plan, seed: seed) })
@@ -107,7 +115,7 @@ public enum RequestEvent: EventPayload {
   /// The client's pause before its next attempt is over.
   case retry(OperationID)
   /// The request reached its member, or has left the queue of the member's processor.
-  case requestArrived(OperationID)
+  case requestArrived(AttemptID)
   case requestProcessed(OperationID)
   /// The member has copied the large values of the response.
   case responseReady(OperationID)
@@ -118,23 +126,20 @@ public enum RequestEvent: EventPayload {
   /// The oldest request at a member, or the oldest operation of a load, may have timed out.
   case serverDeadline(MemberIndex)
   case clientDeadline(LoadIndex)
-  /// A load's keepalive pings to a member may have gone unanswered for too long.
-  case keepAliveTimeout(LoadIndex, MemberIndex)
   /// A request that its connection had held reached the member's host.
   case heldRequestArrived(AttemptID)
-  /// A connection ended while it held the request or the response.
-  case heldMessageLost(AttemptID)
   /// A connection that was too full for the request has retransmitted.
   case connectionRetried(AttemptID)
 
   /// The operation that the event needs to be in flight; nil if it needs none.
   public var operation: OperationID? {
     switch self {
-    case .retry(let id), .requestArrived(let id), .requestProcessed(let id), .responseReady(let id),
+    case .requestArrived(let attempt): attempt.operation
+    case .retry(let id), .requestProcessed(let id), .responseReady(let id),
       .forwardedResponseArrived(let id, _), .responseArrived(let id), .failureArrived(let id):
       id
-    case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline, .keepAliveTimeout,
-      .heldRequestArrived, .heldMessageLost, .connectionRetried:
+    case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline,
+      .heldRequestArrived, .connectionRetried:
       nil
     }
   }
@@ -152,9 +157,7 @@ public enum RequestEvent: EventPayload {
     case .forwardedResponseArrived: 29
     case .retry: 35
     case .responseReady: 38
-    case .keepAliveTimeout: 39
     case .heldRequestArrived: 42
-    case .heldMessageLost: 43
     case .connectionRetried: 44
     }
   }

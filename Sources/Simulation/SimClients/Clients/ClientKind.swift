@@ -48,7 +48,8 @@ public protocol ClientKind: Sendable {
 
 /// A point in the life of an operation at which its owner can replace the default behavior.
 public enum OperationStage: Sendable {
-  /// A load has begun the operation. By default it is sent to the load's next endpoint.
+  /// A load has begun the operation, or the connection for which it has waited is ready. By default
+  /// it is sent to the next endpoint.
   case started
   /// The member is ready to serve the request. By default it executes the read or write.
   case admitted(MemberIndex)
@@ -56,6 +57,8 @@ public enum OperationStage: Sendable {
   case responded
   /// The operation is about to fail with a timeout. By default its member is checked for health.
   case timedOut
+  /// That check is done. By default the operation fails, and otherwise it waits for another timeout.
+  case givingUp
 }
 
 /// A change of the simulated system of which every kind of client is notified.
@@ -65,6 +68,8 @@ public enum SystemChange: Sendable {
   /// The messages and responses in `Engine.output` have been sent.
   case memberResponded(MemberIndex)
   case memberCrashed(MemberIndex, hostSurvives: Bool)
+  /// A connection of this client has ended with its streams, or has become ready.
+  case connectionChanged(ClientIndex)
   /// A fault is about to begin or end, or a step other than a rollout is about to act.
   case operatorActs
   /// A fault has begun or ended.

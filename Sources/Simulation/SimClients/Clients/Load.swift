@@ -8,7 +8,7 @@ extension [LoadPlan] {
   @inlinable public subscript(load: LoadIndex) -> LoadPlan { self[load.number] }
 }
 
-/// The state of one load's clients: their random streams, connections and operations in flight.
+/// The state of one load's clients: their random streams and operations in flight.
 public struct Load: Sendable {
   public let plan: LoadPlan
   public let station: Station
@@ -22,18 +22,15 @@ public struct Load: Sendable {
 
   /// The cluster to which the clients currently send their requests.
   public var cluster: ClusterID
-  public var endpoints: Endpoints<MemberIndex>
+  /// The endpoints with which each of the clients begins.
+  public private(set) var initialEndpoints: Endpoints<MemberIndex>
   /// The clusters that clients outside of all clusters can ask for names, nearest first.
   public let nameServers: [(cluster: ClusterID, endpoints: Endpoints<MemberIndex>)]
   /// The members to which the clients have paths: a contiguous, ascending range.
   public let members: [MemberIndex]
-  private let paths: [RoundTripPath]
-  public let connections: [ConnectionID]
   /// The delays that hosts add to requests at a member and to responses at a client.
   public var requestHop: Hop
   public var responseHop: Hop
-  /// The time at which the connection to each unresponsive member is closed. Never iterated.
-  var connectionCloses: [MemberIndex: (time: SimTime, timeout: SimDuration)] = [:]
 
   public var arrivals: ArrivalProcess
   var mix: WeightedChoice<LoadPlan.Operation>
@@ -47,7 +44,6 @@ public struct Load: Sendable {
   /// The number of the newest version of each object that the clients have seen. Never iterated.
   var session: [KeyID: UInt32] = [:]
 
-  /// Creates the clients of `plan` and opens their paths.
   init(_ plan: LoadPlan, _ engine: inout Engine) throws(SetupError) {
     let (seed, key) = (
       engine.seed, randomStreamKey("load", plan.name, engine.plan.regions[plan.region].name)
@@ -95,11 +91,9 @@ public struct Load: Sendable {
     let hasCalls = plan.mix.contains { $0.operation == .call }
     timeout = attemptTimeout * Int64(hasCalls ? 1 + plan.retries : 1)
     members = usable.ordered().flatMap { groups[$0].members }
-    paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }
-    connections = zip(paths, members).map { engine.openConnection(over: $0, to: $1) }
-    endpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)
+    initialEndpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)
     for member in members where joinsLater(member) || standbys.contains(member) {
-      endpoints.disable(member)
+      initialEndpoints.setKnown(member, false)
     }
     nameServers = (asksOtherClusters ? usable : []).map {
       ($0, Endpoints(nearestFirst: byDistance(groups[$0].members)))
@@ -117,14 +111,6 @@ public struct Load: Sendable {
     keys = KeyChooser(plan.keyChoice, count: plan.keyCount, draws: Draws(seed: seed, .keys, key))
     objectRegions = WeightedChoice(
       whole.objectRegions(of: plan).map { ($0, 1) }, draws: Draws(seed: seed, .keys, key, 1))
-  }
-
-  public func path(to member: MemberIndex) -> RoundTripPath {
-    paths[member.number - members[0].number]
-  }
-
-  public func connection(to member: MemberIndex) -> ConnectionID {
-    connections[member.number - members[0].number]
   }
 
   /// Returns whether the clients go down when `region` is lost.

@@ -30,6 +30,7 @@ public enum OperationOutcome: Sendable {
 /// One operation of a client, from the time at which it was due until its last response.
 public struct Operation: Sendable {
   public var load: LoadIndex
+  public var client: ClientIndex
   /// The kind of client that owns the operation; nil for a plain read or write of a load.
   public var owner: OwnerID?
   public var kind: LoadPlan.Operation
@@ -37,11 +38,17 @@ public struct Operation: Sendable {
   public var value: Value
   /// The time at which the operation was due, from which its latency is measured.
   public var intended: SimTime
+  /// The end of the call's context, from which on the request is neither sent nor proposed.
+  public var deadline: SimTime
   /// Whether the operation was due in the measured period.
   public var isMeasured: Bool
   /// The number of requests of a chain that are still to follow the current one.
   public var requestsLeft: UInt16 = 0
   public var attempts: UInt8 = 1
+  /// Whether this is a write that clientv3 repeats like a read, as it does the grant of a lease.
+  public var isRepeatableWrite: Bool = false
+  /// Whether the request waits in its client, because no connection is ready.
+  public internal(set) var isWaitingForConnection: Bool = false
   /// Whether this is a write that a member serves after its client has given up.
   var isGivenUp: Bool = false
 
@@ -72,11 +79,14 @@ public struct Operation: Sendable {
 
   /// The member to which the client has sent the current attempt.
   public var contactedMember: MemberIndex { forwarder ?? member }
+  public var subchannel: SubchannelID { SubchannelID(client, contactedMember) }
+  /// Whether the current attempt has reached a member.
+  public var hasArrived: Bool { times.arrived >= times.sent }
 
   /// Resets the state of the previous attempt, for a new one that leaves for `member` at `now`.
   public mutating func beginAttempt(at member: MemberIndex, _ now: SimTime) {
     (self.member, forwarder, isAnswered, failure, unsentBytes) = (member, nil, false, nil, 0)
-    times = RequestTimes(sent: now)
+    (times, isWaitingForConnection) = (RequestTimes(sent: now), false)
   }
 
   /// Ends the current attempt on the client's side, so that the member no longer responds to it.
@@ -134,7 +144,7 @@ public struct OperationTable: Sendable {
   }
 
   /// Returns whether `attempt` is the latest at an operation that is in flight.
-  func isCurrent(_ attempt: AttemptID) -> Bool {
+  public func isCurrent(_ attempt: AttemptID) -> Bool {
     contains(attempt.operation) && self[attempt.operation].times.sent == attempt.sent
   }
 

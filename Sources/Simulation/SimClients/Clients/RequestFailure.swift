@@ -17,6 +17,10 @@ public enum RequestFailure: Hashable, Sendable {
   case timedOutAfterLeaderFailure
   /// The member's request timeout expired after it lost its connection to the leader or a quorum.
   case timedOutAfterConnectionLoss
+  /// The member's request timeout expired while it knew no leader, so the write was not proposed.
+  case notProposed
+  /// A leader could not confirm its leadership, or apply its log in time, to renew a lease.
+  case notPrimary, applyTimedOut
   /// Raft dropped the proposal.
   case dropped
   /// The leader changed while a linearizable read was in flight.
@@ -60,10 +64,25 @@ public enum RequestFailure: Hashable, Sendable {
     }
   }
 
-  /// Whether etcd's client retries a read after this error (client/v3/retry.go,
-  /// isSafeRetryImmutable).
-  var isRepeatable: Bool {
-    self == .timedOut || self == .timedOutAfterLeaderFailure || self == .noLeader
+  /// Whether a write may have happened, or may still happen.
+  var leavesOutcomeOpen: Bool {
+    switch self {
+    case .reset, .silent, .timedOut, .timedOutAfterLeaderFailure, .timedOutAfterConnectionLoss,
+      .deadline:
+      true
+    default: false
+    }
+  }
+
+  /// Whether the error has gRPC's code Unavailable, after which etcd's client repeats a read
+  /// (client/v3/retry.go, isSafeRetryImmutableRPC).
+  var isUnavailable: Bool {
+    switch self {
+    case .reset, .silent, .timedOut, .timedOutAfterLeaderFailure, .timedOutAfterConnectionLoss,
+      .noLeader, .leaderChanged:
+      true
+    default: false
+    }
   }
 
   /// The error text that the client sees (etcd api/v3rpc/rpctypes/error.go; gRPC's own where the
@@ -92,7 +111,10 @@ public enum RequestFailure: Hashable, Sendable {
     case .dialTimeout: "dial tcp: i/o timeout"
     case .noServers: "no known servers"
     case .clusterUnreachable: "Remote DC has no server currently reachable"
-    case .deadline: "context deadline exceeded"
+    case .notPrimary: "not a primary lessor"
+    case .applyTimedOut:
+      "etcdserver: request timed out, waiting for the applied index took too long"
+    case .deadline, .notProposed: "context deadline exceeded"
     case .unanswered: "unanswered at the end"
     case .etcd(let error): error.text
     case .tooLargeToSend: "trying to send message larger than max"

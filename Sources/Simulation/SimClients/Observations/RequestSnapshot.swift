@@ -7,6 +7,8 @@ import FedsimSimKernel
 public struct RequestSnapshot: Sendable {
   public let id: OperationID
   public let load: LoadIndex
+  public let client: ClientIndex
+  public let isWaitingForConnection: Bool
   public let kind: LoadPlan.Operation
   public let member: MemberIndex
   public let forwarder: MemberIndex?
@@ -17,6 +19,7 @@ public struct RequestSnapshot: Sendable {
   public init(_ id: OperationID, _ operation: Operation) {
     (self.id, load, kind, member) = (id, operation.load, operation.kind, operation.member)
     (forwarder, sent) = (operation.forwarder, operation.times.sent)
+    (client, isWaitingForConnection) = (operation.client, operation.isWaitingForConnection)
     (failure, call) = (operation.failure, operation.call)
   }
 }

@@ -11,6 +11,8 @@ import FedsimSimKernel
 public struct RequestServer: Sendable {
   var deadlines: DeadlineQueue<OperationID> = DeadlineQueue()
   var hasDeadlineEvent: Bool = false
+  /// The time by which every client has acknowledged that the member stops gracefully.
+  var goAwayAcknowledged: SimTime = .zero
   /// The reads that wait until the member has the version that their session has seen.
   var heldReads: [OperationID] = []
   /// The processors that walk ranges, copy large values and send watch events.
@@ -30,26 +32,58 @@ public struct RequestServer: Sendable {
 
 // How a member receives and executes a request.
 extension ClientContext {
-  /// Accepts the request of `id` at its member. Returns true if it can be served at once; otherwise
+  /// Accepts a request at its member. Returns true if it can be served at once; otherwise
   /// it has been refused, or `requestProcessed` will follow.
-  public mutating func receiveRequest(_ id: OperationID) -> Bool {
+  public mutating func receiveRequest(_ attempt: AttemptID) -> Bool {
+    let id = attempt.operation
     let (member, now) = (operations[id].member, now)
-    if engine.deferIfPaused(member, RequestEvent.requestArrived(id)) { return false }
-    engine.addToDigest(id.request.rawValue)
-    guard engine.isServing(member) else {
-      fail(id, from: member, .refused)
+    guard operations.isCurrent(attempt), !operations[id].isAnswered else { return false }
+    guard !engine.runtimes[member].isPaused else {
+      holdAtPausedMember(attempt)
       return false
     }
+    engine.addToDigest(id.request.rawValue)
+    guard isConnected(id) else { return false }
     operations[id].times.arrived = now
     let cluster = engine.cluster(of: member)
-    servers[member].deadlines.append(id, deadline: now + engine.groups[cluster].plan.requestTimeout)
-    scheduleDeadline(at: member)
+    // A stream has no deadline, and each renewal has timeouts of its own.
+    if operations[id].kind != .lease {
+      servers[member].deadlines.append(id, deadline: serverDeadline(of: id))
+      scheduleDeadline(at: member)
+    }
     let (work, bytes) = (engine.groups[cluster].plan.machine.request, payloadBytes(of: id))
     let wakeUp = engine.groups[cluster].plan.machine.wakeUp
     guard work > .zero || wakeUp > .zero || bytes > 0 else { return true }
     let ready = queueValueCopy(bytes, at: member, from: engine.process(work, at: member))
     schedule(RequestEvent.requestProcessed(id), for: member, at: ready)
     return false
+  }
+
+  /// Returns whether the request of `id` reaches the member's process. Otherwise the host resets
+  /// the client's connection, or refuses a new one.
+  @inline(__always) private mutating func isConnected(_ id: OperationID) -> Bool {
+    if clients[operations[id].client].keepsConnections, operations[id].forwarder == nil,
+      !operations[id].kind.namesService
+    {
+      return acceptsMessage(on: operations[id].subchannel)
+    }
+    let member = operations[id].member
+    if !engine.isServing(member) { fail(id, from: member, .refused) }
+    return engine.isServing(member)
+  }
+
+  /// Returns when the request of `id`, which has reached its member, times out there.
+  @inline(__always) func serverDeadline(of id: OperationID) -> SimTime {
+    let cluster = engine.cluster(of: operations[id].member)
+    return operations[id].times.arrived + engine.groups[cluster].plan.requestTimeout
+  }
+
+  /// Limits the time for which the write `id`, which has just been served, waits for a leader. The
+  /// member gives it up with its own timeout, or with the client's.
+  public mutating func limitWaitForLeader(of id: OperationID, at member: MemberIndex) {
+    guard engine.members[member].knownLeader == .none else { return }
+    let deadline = min(serverDeadline(of: id), operations[id].deadline)
+    engine.withMember(member) { $0.limitWaitForLeader(of: id.request, until: deadline) }
   }
 
   /// Returns when `member` will have done `other` work and copied `bytes` of values if it begins at
@@ -198,7 +232,8 @@ extension ClientContext {
     guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .forward)
     else { return }
     guard operations[id].isGivenUp else {
-      return schedule(RequestEvent.requestArrived(id), for: target, at: arrival)
+      return schedule(
+        RequestEvent.requestArrived(operations.attempt(at: id)), for: target, at: arrival)
     }
     heldWrites[id] = HeldWrite(operation: operations[id])
     schedule(RequestEvent.heldRequestArrived(operations.attempt(at: id)), for: target, at: arrival)

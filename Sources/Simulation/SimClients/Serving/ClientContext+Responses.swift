@@ -169,7 +169,10 @@ extension ClientContext {
   public mutating func expireRequests(at member: MemberIndex) {
     servers[member].hasDeadlineEvent = false
     while let id = popAnsweredOrExpiredRequest(at: member) {
-      guard operations.isWaiting(id, at: member) else { continue }
+      // The entry can be that of an earlier attempt at the same member.
+      guard operations.isWaiting(id, at: member), operations[id].hasArrived,
+        serverDeadline(of: id) <= now
+      else { continue }
       fail(id, from: member, timeoutError(of: id, at: member))
     }
     scheduleDeadline(at: member)
@@ -186,6 +189,7 @@ extension ClientContext {
   private func timeoutError(of id: OperationID, at member: MemberIndex) -> RequestFailure {
     guard operations[id].kind.isWrite else { return .timedOut }
     let start = operations[id].times.processed
+    if engine.members[member].hasHeldProposals(since: start) { return .notProposed }
     let electionTimeout = engine.groups[engine.cluster(of: member)].plan.electionTimeout
     if let elected = engine.runtimes[member].electedAt, start < elected,
       start > elected - electionTimeout * 2
@@ -204,17 +208,12 @@ extension ClientContext {
 
   /// Drops the requests and unsent responses of `member`, which has crashed.
   public mutating func dropRequests(at member: MemberIndex, resetsConnections: Bool) {
+    heldWrites = heldWrites.filter { $0.value.operation.member != member }
     for id in servers[member].deadlines.removeAll() where operations.member(serving: id) == member {
       if operations[id].unsentBytes > 0 {
         (operations[id].unsentBytes, operations[id].isAnswered) = (0, false)
       }
       if resetsConnections { fail(id, from: member, .reset) }
     }
-  }
-
-  /// Returns whether `member` has requests or watches in progress. API servers always watch.
-  public func isBusy(_ member: MemberIndex) -> Bool {
-    isFederated || engine.members[member].watches.watcherCount > 0
-      || servers[member].deadlines.contains { operations.isWaiting($0, at: member) }
   }
 }

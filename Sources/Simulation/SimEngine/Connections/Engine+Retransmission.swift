@@ -30,7 +30,8 @@ extension Engine {
   }
 
   private mutating func updateCut(of id: ConnectionID) {
-    let isCut = connections[id].isCut(in: network)
+    let isHostGone = connections[id].peer == nil && runtimes[connections[id].member].isDestroyed
+    let isCut = isHostGone || connections[id].isCut(in: network)
     guard isCut != connections[id].tcp.isCut else { return }
     guard isCut else { return update(id) { tcp, _ in tcp.endCut() } }
     let heartbeat = nextLinkHeartbeat(of: id)
@@ -78,7 +79,10 @@ extension Engine {
       if !isNew, connections[id].isReliable { shrinkWindows(of: id, holding: messages) }
       if !messages.isEmpty { traceRetransmission(of: id) }
       for message in messages { retransmit(message, over: id) }
-    case .lose(let messages): discard(messages, of: id)
+    case .lose(let messages):
+      discard(messages, of: id)
+      guard let (event, actor) = connections[id].onReset else { return }
+      schedule(wrapped: event, at: now, .client, actor: actor)
     case nil: break
     }
   }
@@ -92,7 +96,7 @@ extension Engine {
     switch message.content {
     case .raft(let slot):
       schedulePacket(slot, bytes: message.bytes, to: connections[id].member, arriving: arrival)
-    case .owner(let event, _, let actor):
+    case .owner(let event, let actor):
       schedule(wrapped: event, at: arrival, .client, actor: actor)
     }
   }
@@ -114,12 +118,8 @@ extension Engine {
   /// Discards the `messages` and the congestion windows of a connection that has ended.
   mutating func discard(_ messages: [HeldMessage], of id: ConnectionID) {
     for path in connections[id].dataPaths { network.endRecovery(of: path) }
-    for message in messages {
-      switch message.content {
-      case .raft(let slot): losePacket(slot, to: connections[id].member)
-      case .owner(_, let event, let actor):
-        if let event { schedule(wrapped: event, at: now, .client, actor: actor) }
-      }
+    for case .raft(let slot) in messages.map(\.content) {
+      losePacket(slot, to: connections[id].member)
     }
   }
 

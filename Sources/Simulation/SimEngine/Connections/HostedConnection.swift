@@ -14,8 +14,8 @@ public enum ConnectionDirection: Sendable { case out, back }
 struct HeldMessage: Sendable {
   enum Content: Sendable {
     case raft(packet: UInt32)
-    /// The events that tell an owner of the message's arrival or of its loss.
-    case owner(arrival: OwnerEvent, loss: OwnerEvent?, actor: ActorID)
+    /// The event that tells an owner of the message's arrival.
+    case owner(arrival: OwnerEvent, actor: ActorID)
   }
 
   let content: Content
@@ -35,6 +35,9 @@ struct HostedConnection: Sendable {
   let member: MemberIndex
   /// Whether lost messages are sent again. On a link in `datagram` mode, only a watch does that.
   let isReliable: Bool
+
+  /// The event that tells a client that TCP has given up, or has been answered with a reset.
+  var onReset: (event: OwnerEvent, actor: ActorID)?
 
   var trafficKind: TrafficKind { peer == nil ? .client : .raft }
 

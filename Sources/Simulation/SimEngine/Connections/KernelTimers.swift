@@ -1,10 +1,10 @@
 import FedsimSimKernel
 
 /// The retransmission timers of one Linux host.
-struct KernelTimers: Sendable {
+public struct KernelTimers: Sendable {
   /// The wait for the answer to a first SYN, and the limit of the backoff (include/net/tcp.h,
   /// TCP_TIMEOUT_INIT and TCP_RTO_MAX).
-  static let synTimeout: SimDuration = .seconds(1)
+  public static let synTimeout: SimDuration = .seconds(1)
   static let longestTimeout: SimDuration = .seconds(120)
 
   /// The time for which the host had been up when the run began.
@@ -14,7 +14,7 @@ struct KernelTimers: Sendable {
 
   /// Returns the timeout of a connection whose round trip is steady. Linux adds at least
   /// TCP_RTO_MIN for the variance (net/ipv4/tcp_input.c, tcp_rtt_estimator).
-  static func retransmissionTimeout(roundTrip: SimDuration) -> SimDuration {
+  public static func retransmissionTimeout(roundTrip: SimDuration) -> SimDuration {
     roundTrip + .milliseconds(200)
   }
 

@@ -3,12 +3,22 @@ import FedsimSimKernel
 // The connections of etcd's clients. An owner calls `send`, and `hold` if the message cannot leave.
 extension Engine {
   /// Opens a client's connection to `member` over `paths`. One that `isAlwaysReliable` retransmits
-  /// even on a link in `datagram` mode.
+  /// even on a link in `datagram` mode. `actor` gets `onReset` whenever a stall ends the connection.
   public mutating func openConnection(
-    over paths: RoundTripPath, to member: MemberIndex, isAlwaysReliable: Bool = false
+    over paths: RoundTripPath, to member: MemberIndex, isAlwaysReliable: Bool,
+    onReset: some EventPayload, for actor: ActorID
   ) -> ConnectionID {
     let isReliable = isAlwaysReliable || network.isReliable(paths)
-    return addConnection(over: paths, from: nil, to: member, isReliable: isReliable, .init())
+    let id = addConnection(over: paths, from: nil, to: member, isReliable: isReliable, .init())
+    connections[id].onReset = (OwnerEvent(onReset), actor)
+    return id
+  }
+
+  /// Returns whether a new connection between the same hosts would get an answer.
+  public func passesPackets(_ id: ConnectionID) -> Bool {
+    let paths = connections[id].paths
+    return !network.dropsEverything(paths.out) && !network.dropsEverything(paths.back)
+      && !runtimes[connections[id].member].isDestroyed
   }
 
   /// Sends `bytes` if the connection is flowing, and returns when they arrive. Returns nil if they
@@ -22,14 +32,13 @@ extension Engine {
   }
 
   /// Leaves a message that `send` could not send with its connection. Returns false if that is
-  /// full, closed or unreliable. Otherwise `actor` gets exactly one of two events: `arrival` when
-  /// the message reaches the other host, or `loss` when the connection ends before that.
-  @discardableResult public mutating func hold<Event: EventPayload>(
+  /// full, closed or unreliable. Otherwise `actor` gets `arrival` when the message reaches the
+  /// other host, unless the connection ends before that.
+  @discardableResult public mutating func hold(
     bytes: Int, in id: ConnectionID, _ direction: ConnectionDirection, for actor: ActorID,
-    arrival: Event, loss: Event?
+    arrival: some EventPayload
   ) -> Bool {
-    let content = HeldMessage.Content.owner(
-      arrival: OwnerEvent(arrival), loss: loss.map { OwnerEvent($0) }, actor: actor)
+    let content = HeldMessage.Content.owner(arrival: OwnerEvent(arrival), actor: actor)
     return hold(HeldMessage(content: content, bytes: bytes, direction: direction), in: id)
   }
 

@@ -34,7 +34,7 @@ extension Engine {
     for case .member(_, let event) in runtimes[member].deferred {
       if let slot = event.packetSlot { dropPacket(slot, at: member) }
     }
-    runtimes[member].deferred.removeAll()
+    (runtimes[member].deferred, runtimes[member].deferredWrites) = ([], [])
     return true
   }
 
@@ -106,6 +106,11 @@ extension Engine {
     runtimes[member].isRetired = isRetired
   }
 
+  public mutating func setDestroyed(_ member: MemberIndex, _ isDestroyed: Bool) {
+    runtimes[member].isDestroyed = isDestroyed
+    updateConnections()
+  }
+
   public mutating func setDraining(_ member: MemberIndex, _ isDraining: Bool) {
     runtimes[member].isDraining = isDraining
   }
@@ -118,15 +123,27 @@ extension Engine {
 
   /// Undoes one `pause`. After the last one, the events that were held back are delivered in order.
   /// Missed ticks are dropped, as they are by Go's ticker.
+  ///
+  /// Proposals come last. etcd reads all connections at once, and queues proposals separately
+  /// (rafthttp/peer.go, propc), so a deposed leader forwards them instead of appending them.
   public mutating func resume(_ member: MemberIndex) {
     guard runtimes[member].isPaused else { return }
     runtimes[member].pauseCount -= 1
     if runtimes[member].isPaused { return }
     updateReachableLeader(of: cluster(of: member))
     for event in runtimes[member].deferred {
-      agenda.schedule(event, at: now, .message, actor: ActorID(member))
+      agenda.schedule(
+        event, at: now, isProposal(event) ? .client : .message, actor: ActorID(member))
     }
-    runtimes[member].deferred.removeAll()
+    for event in runtimes[member].deferredWrites {
+      schedule(wrapped: event, at: now, .client, actor: ActorID(member))
+    }
+    (runtimes[member].deferred, runtimes[member].deferredWrites) = ([], [])
+  }
+
+  private func isProposal(_ event: QueuedEvent) -> Bool {
+    guard case .member(_, let event) = event, let slot = event.packetSlot else { return false }
+    return packets[slot].header.forwardedRequests > 0
   }
 
   /// Makes the stopped members `founders` a new cluster that replaces `cluster`. They start from

@@ -37,6 +37,11 @@ extension Engine {
     return true
   }
 
+  /// Holds the arrival of a client's write back until the paused `member` resumes.
+  public mutating func deferWrite(_ event: some EventPayload, at member: MemberIndex) {
+    runtimes[member].deferredWrites.append(OwnerEvent(event))
+  }
+
   @usableFromInline mutating func holdUntilResumed(_ member: MemberIndex, _ event: OwnerEvent) {
     runtimes[member].deferred.append(.owner(event))
   }

@@ -55,12 +55,14 @@ extension Engine {
     return arrival
   }
 
-  /// Sends `bytes` from one member to another of its cluster, over the connection that carries
-  /// heartbeats. Returns when they reach the receiving process, or nil if they have not left.
+  /// Sends `bytes` from one member to another of its cluster, on a connection of their own. Returns
+  /// when they reach the receiving process, or nil if they are lost.
   public mutating func send(bytes: Int, from member: MemberIndex, to peer: MemberIndex) -> SimTime?
   {
     let position = position(of: peer)
-    guard let arrival = send(bytes: bytes, over: stream(from: member, to: peer), .out)
+    guard passesPackets(stream(from: member, to: peer)),
+      let arrival = send(
+        bytes: bytes, on: runtimes[member].toPeer[position], as: .raft, isAlone: true)
     else { return nil }
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }

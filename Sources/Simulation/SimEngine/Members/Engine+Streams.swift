@@ -67,7 +67,7 @@ extension Engine {
 
 extension GroupPlan {
   /// The time for which etcd tries to connect to a peer (server/config/config.go, PeerDialTimeout).
-  var peerDialTimeout: SimDuration { .seconds(1) + electionTimeout }
+  package var peerDialTimeout: SimDuration { .seconds(1) + electionTimeout }
 
   /// etcd 3.4 closes a stream after 5 s without data (rafthttp, ConnReadTimeout). From 3.5 on, that
   /// timeout is set on a dialer that net/http ignores (client/pkg/transport/timeout_transport.go),

@@ -29,6 +29,8 @@ extension ServerRules {
     commitsOnLeaseRevocation = version.commitsOnLeaseRevocation
     retriesReads = version.retriesReads
     confirmsBeforeRevoking = version.confirmsBeforeRevoking
+    appliesBeforeRenewingKnownLease = version.appliesBeforeRenewing && !version.hasFastKeepAlives
+    appliesBeforeRenewingUnknownLease = version.appliesBeforeRenewing
     // Both releases commit the backend first. etcd 3.6 then writes the snapshot and its WAL record
     // synchronously, and 3.5 in the background (server.go, snapshot).
     snapshotSaving = version.logTruncationInterval == nil ? forcedCommit : forcedCommit * 2

@@ -303,7 +303,7 @@ public struct Network: Sendable {
 
   func source(of id: PathID) -> Station { streams[Int(id.index)].source }
 
-  func roundTrip(of id: PathID) -> SimDuration { roundTrip(ofStream: Int(id.index)) }
+  public func roundTrip(of id: PathID) -> SimDuration { roundTrip(ofStream: Int(id.index)) }
 
   /// Returns whether both `paths` use links in `tcp` mode.
   func isReliable(_ paths: RoundTripPath) -> Bool {

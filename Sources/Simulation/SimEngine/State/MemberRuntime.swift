@@ -47,12 +47,16 @@ public struct MemberRuntime: Sendable {
   var isWaitingToStart: Bool = false
   /// Whether the host died with the process, so that connections time out and are not refused.
   public internal(set) var isHostDown: Bool = false
+  /// Whether its host is gone, so that clients get neither responses nor resets.
+  public internal(set) var isDestroyed: Bool = false
   /// The time at which the process last began to open its database.
   var launchedAt: SimTime = .zero
   /// The options for the next start; nil to keep the current ones.
   var nextOptions: MemberOptions?
   /// The events that are held back until the process resumes.
   var deferred: [QueuedEvent] = []
+  /// The same for the writes of clients.
+  var deferredWrites: [OwnerEvent] = []
   /// The time of the tick from which on an idle cluster has skipped them; nil if it does not.
   var firstSkippedTick: SimTime?
   var hasReadRetry: Bool = false

@@ -2,9 +2,6 @@ import FedsimSimKernel
 
 /// The members a client knows, nearest first, and which of them it has given up on for a while.
 public struct Endpoints<Member: Equatable & Sendable>: Sendable {
-  /// The time for which an endpoint that failed is left alone (assumed).
-  @inlinable public static var restAfterFailure: SimDuration { .seconds(10) }
-
   public let members: [Member]
   @usableFromInline var restsUntil: [SimTime]
   /// Whether clients know each member.
@@ -21,10 +18,9 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
     isKnown = Array(repeating: true, count: members.count)
   }
 
-  /// Members that failed and have rested since: a client dials them again before it asks them
-  /// anything, as gRPC's connections do.
+  /// Returns the members whose time of being avoided is over, and which the client checks again.
   /// It is mutating only so that the endpoints are not copied for the call.
-  @inlinable @inline(__always) public mutating func dialled(at now: SimTime) -> [Member] {
+  @inlinable @inline(__always) public mutating func dueForCheck(at now: SimTime) -> [Member] {
     var due: [Member] = []
     for i in members.indices where restsUntil[i] > .zero && restsUntil[i] <= now && isKnown[i] {
       due.append(members[i])
@@ -32,34 +28,48 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
     return due
   }
 
-  /// The member for the next request: the nearest that is not resting, or the next in turn. When
-  /// all rest, it is the one that has rested longest.
-  @inlinable public mutating func next(at now: SimTime) -> Member {
-    guard takesTurns else { return members[nearest(at: now)] }
-    for step in 1...members.count {
-      let i = (turn + step) % members.count
-      guard isKnown[i], restsUntil[i] <= now else { continue }
-      turn = i
-      return members[i]
+  /// Returns the member for the next request among those that are ready: the nearest that is not
+  /// avoided, or the next in turn. If all are avoided, it is the one whose check is due first.
+  @inlinable @inline(__always) public mutating func next(
+    at now: SimTime, where isReady: (Member) -> Bool
+  ) -> Member? {
+    var fallback: Int?
+    for step in members.indices {
+      let i = takesTurns ? (turn + step + 1) % members.count : step
+      guard isKnown[i], isReady(members[i]) else { continue }
+      if restsUntil[i] <= now {
+        turn = i
+        return members[i]
+      }
+      if restsUntil[i] < fallback.map({ restsUntil[$0] }) ?? .distantFuture { fallback = i }
     }
-    return members[nearest(at: now)]
+    return fallback.map { members[$0] }
   }
+
+  @inlinable public mutating func next(at now: SimTime) -> Member {
+    next(at: now) { _ in true } ?? members[0]
+  }
+
+  /// Gives the next turn to the member that had the last.
+  public mutating func repeatTurn() { skip(members.count - 1) }
 
   /// Passes over `count` turns.
   @inlinable public mutating func skip(_ count: Int) { turn = (turn + count) % members.count }
 
-  @inlinable func nearest(at now: SimTime) -> Int {
-    members.indices.first { isKnown[$0] && restsUntil[$0] <= now }
-      ?? members.indices.filter { isKnown[$0] }.min { restsUntil[$0] < restsUntil[$1] } ?? 0
-  }
-
-  /// The member for another attempt after `member` failed: one farther away or, in turn, the next;
-  /// nil when all others rest.
-  @inlinable public func next(after member: Member, at now: SimTime) -> Member? {
+  /// Returns the member for another attempt after `member` has failed: one farther away or, in turn,
+  /// the next. Returns nil if all others are avoided or not ready.
+  @inlinable public func next(
+    after member: Member, at now: SimTime, where isReady: (Member) -> Bool = { _ in true }
+  ) -> Member? {
     guard let position = members.firstIndex(of: member) else { return nil }
     let others = takesTurns ? 1..<members.count : 1..<members.count - position
-    return others.lazy.map { (position + $0) % members.count }
-      .first { isKnown[$0] && restsUntil[$0] <= now }.map { members[$0] }
+    return others.map { (position + $0) % members.count }
+      .first { isKnown[$0] && restsUntil[$0] <= now && isReady(members[$0]) }.map { members[$0] }
+  }
+
+  /// Returns whether `member` has been taken off the list, or has not been added yet.
+  public func isDisabled(_ member: Member) -> Bool {
+    members.firstIndex(of: member).map { !isKnown[$0] } ?? false
   }
 
   /// Returns whether clients know `member`, and are not avoiding it after a failure.
@@ -78,19 +88,15 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
   }
 
   /// Makes `member` known to clients, or unknown.
-  @inlinable public mutating func enable(_ member: Member) { setKnown(member, true) }
-  @inlinable public mutating func disable(_ member: Member) { setKnown(member, false) }
-
-  @inlinable mutating func setKnown(_ member: Member, _ known: Bool) {
+  @inlinable public mutating func setKnown(_ member: Member, _ known: Bool) {
     guard let i = members.firstIndex(of: member) else { return }
     isKnown[i] = known
     restsUntil[i] = .zero
   }
 
-  /// Leaves `member` alone for a while.
-  @inlinable public mutating func failed(_ member: Member, at now: SimTime) {
+  @inlinable public mutating func avoid(_ member: Member, until time: SimTime) {
     guard let i = members.firstIndex(of: member) else { return }
-    restsUntil[i] = now + Self.restAfterFailure
+    restsUntil[i] = time
   }
 
   /// `member` answered.

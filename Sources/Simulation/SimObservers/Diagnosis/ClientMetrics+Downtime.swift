@@ -54,18 +54,19 @@ extension ClientContext {
     let cluster = engine.cluster(of: member)
     let leader = engine.groups[cluster].reachableLeader
     let needsLeader = !request.kind.isSerializableRead && !request.kind.namesService
-    let hasAlternative = loads[load].endpoints.members.contains { other in
+    let hasAlternative = clients[load.client].endpoints.members.contains { other in
       other != entry && canServe(other, load, needsLeader: needsLeader)
     }
     if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
       return leaderlessStage(of: cluster, clusters)
     }
-    if let stage = stageOfConnection(from: load, to: entry) { return stage }
+    if request.isWaitingForConnection, isBackingOff(request.client) { return .clientBackoff }
+    if let stage = stageOfConnection(from: request.client, to: entry) { return stage }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
       if hasAlternative { return .clientTimeout }
       if engine.runtimes[entry].startsAt != nil { return .startUp }
       let peers = engine.groups[engine.cluster(of: entry)].members
-      let isPinned = loads[load].endpoints.members.count < peers.count
+      let isPinned = clients[load.client].endpoints.members.count < peers.count
       let needsOwnLeader = needsLeader && entry == member
       guard isPinned, peers.contains(where: { canServe($0, load, needsLeader: needsOwnLeader) })
       else { return .unreachable }
@@ -89,10 +90,11 @@ extension ClientContext {
 
   /// Returns why the connection to a serving `member` is stalled although no partition cuts it; nil
   /// if it is not. Packet loss counts as slow requests, whose cause is found in the links' queues.
-  private func stageOfConnection(from load: LoadIndex, to member: MemberIndex) -> DowntimeStage? {
-    let connection = loads[load].connection(to: member)
+  private func stageOfConnection(from client: ClientIndex, to member: MemberIndex) -> DowntimeStage?
+  {
+    let connection = clients[client][member].connection
     guard engine.isStalled(connection), engine.isServing(member),
-      !engine.isCut(loads[load].path(to: member))
+      !engine.isCut(clients[client][member].path)
     else { return nil }
     return engine.isBackingOff(connection) ? .clientRetransmission : .slowRequests
   }
@@ -126,7 +128,7 @@ extension ClientContext {
       engine.cluster(of: request.forwarder ?? request.member), engine.cluster(of: request.member)
     )
     let peers = engine.groups[cluster].members
-    let known = loads[load].endpoints.members
+    let known = clients[load.client].endpoints.members
     guard known.contains(where: { canServe($0, load, needsLeader: false) }) else {
       return known.count < engine.groups[home].members.count ? .pinnedMember : .unreachable
     }
@@ -159,7 +161,9 @@ extension ClientContext {
 
   /// Returns whether `member` would answer a request of `load` now.
   private func canServe(_ member: MemberIndex, _ load: LoadIndex, needsLeader: Bool) -> Bool {
-    guard canConnect(load, to: member), !engine.runtimes[member].isPaused else { return false }
+    guard canConnect(load.client, to: member), !engine.runtimes[member].isPaused else {
+      return false
+    }
     guard needsLeader else { return true }
     guard let leader = engine.groups[engine.cluster(of: member)].reachableLeader else {
       return false

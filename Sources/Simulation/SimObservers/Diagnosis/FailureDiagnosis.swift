@@ -69,10 +69,10 @@ struct FailureDiagnosis: Sendable {
     }
     guard context.engine.disruptions.hasOccurred else { return }
     for load in loads {
-      for member in context.loads[load].endpoints.members {
-        if context.engine.isCut(context.loads[load].path(to: member)) {
+      for member in context.clients[load.client].endpoints.members {
+        if context.engine.isCut(context.clients[load.client][member].path) {
           lastCut[Route(load: load, member: member)] = context.now
-        } else if context.engine.isBackingOff(context.loads[load].connection(to: member)) {
+        } else if context.engine.isBackingOff(context.clients[load.client][member].connection) {
           lastBackoff[Route(load: load, member: member)] = context.now
         }
       }
@@ -119,6 +119,12 @@ struct FailureDiagnosis: Sendable {
       min(trouble.until, end) - max(trouble.from, request.intended)
     }
     let longest = met.max { overlap($0) < overlap($1) }?.stage
+    if request.isWaitingForConnection {
+      let lastDown = met.last { $0.stage == .memberDown }?.until ?? .zero
+      // The request would have been sent in time if its client had dialed again.
+      let reachableSince = max(lastDown, lastCut[route] ?? .zero)
+      if reachableSince < end - .seconds(1), longest != .noQuorum { return .clientBackoff }
+    }
     guard longest != .memberDown else { return longest }
     if let cut = lastCut[route], cut >= request.intended { return .clientCutOff }
     if let backoff = lastBackoff[route], backoff >= request.intended {
@@ -165,7 +171,7 @@ struct FailureDiagnosis: Sendable {
 extension ClientContext {
   /// Returns why `member` cannot serve requests, apart from a missing `leader`; nil if it can.
   fileprivate func trouble(of member: MemberIndex, under leader: MemberIndex?) -> DowntimeStage? {
-    guard engine.isRunning(member) else { return .memberDown }
+    guard engine.isRunning(member), !engine.runtimes[member].isDraining else { return .memberDown }
     if engine.members[member].backendHeldUntil > now { return .backendBlocked }
     return leader.flatMap { stage(of: member, under: $0) }
   }

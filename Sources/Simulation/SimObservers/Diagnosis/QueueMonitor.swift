@@ -77,7 +77,8 @@ struct QueueMonitor: Sendable {
           * requestSizes[load]
         guard
           absent.isEmpty
-            || context.loads[load].endpoints.firstKnown(where: { !absent.contains($0) }) != nil
+            || context.clients[load.client].endpoints.firstKnown(where: { !absent.contains($0) })
+              != nil
         else { continue }
         totals[cluster].offered += counts.offered - sampled[load].offered
         totals[cluster].completed += counts.completed - sampled[load].completed

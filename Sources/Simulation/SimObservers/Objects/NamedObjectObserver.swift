@@ -134,7 +134,7 @@ struct NamedObjectObserver: Sendable {
       places.index(of: operation.member), context.engine.plan.steps[step].request
     )
     guard let object = objects.firstIndex(where: { $0.object == name?.object }) else { return }
-    let isCut = context.engine.isCut(context.loads[operation.load].path(to: operation.member))
+    let isCut = context.engine.isCut(context.clients[operation.load.client][operation.member].path)
     requests[step]?.sent = context.now.nanoseconds
     requests[step]?.place = places.all[place].name
     requests[step]?.condition = outages[place] ?? (isCut ? .unreachable : .current)

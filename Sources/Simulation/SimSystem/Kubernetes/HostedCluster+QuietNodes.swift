@@ -104,13 +104,15 @@ extension HostedCluster {
       for (index, member) in state.members.enumerated() {
         guard let turn = endpoints.firstIndex(of: member) else { continue }
         let count = (byServer[server] + (state.total + turn) % endpoints.count) / endpoints.count
-        charge(count, request + size, context.loads[load].path(to: member).out)
-        charge(count, request, context.loads[load].path(to: member).back)
+        charge(count, request + size, context.clients[load.client][member].path.out)
+        charge(count, request, context.clients[load.client][member].path.back)
         byMember[index] += count
       }
       // The renewals take their turns, so that periodic calls do not keep meeting the same member.
-      for _ in 0..<byServer[server] % endpoints.count { _ = context.nextEndpoint(of: load) }
-      let watch = context.loads[load].path(to: watches[server].member).back
+      for _ in 0..<byServer[server] % endpoints.count {
+        _ = context.nextReadyEndpoint(of: load.client)
+      }
+      let watch = context.clients[load.client][watches[server].member].path.back
       charge(total, Engine.frameBytes + size, watch)
       context.emit(.writesSkipped(load, count: byServer[server]))
     }
@@ -124,11 +126,11 @@ extension HostedCluster {
     of server: Int, among steady: [MemberIndex], _ context: ClientContext
   ) -> [MemberIndex] {
     let load = loads[server]
-    let used = context.loads[load].endpoints.knownMembers.filter {
-      context.canConnect(load, to: $0)
+    let used = context.clients[load.client].endpoints.knownMembers.filter {
+      context.clients[load.client][$0].isReady
     }
     let areSteady = (used + [watches[server].member]).allSatisfy { member in
-      let path = context.loads[load].path(to: member)
+      let path = context.clients[load.client][member].path
       return steady.contains(member) && context.engine.isClear(path.out)
         && context.engine.isClear(path.back)
     }

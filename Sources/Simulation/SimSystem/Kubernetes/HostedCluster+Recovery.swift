@@ -36,8 +36,7 @@ extension HostedCluster {
     _ = store.apply(rewrites)
     for member in founders { context.engine.withMember(member) { $0.replaceStore(with: store) } }
     for server in watches.indices {
-      let member = founders.contains(watches[server].member) ? watches[server].member : founders[0]
-      watches[server] = EtcdWatch(member: member, sentRevision: store.revision)
+      watches[server].sentRevision = store.revision
     }
     let positions = founders.map { context.engine.position(of: $0) }
     model.restore(

@@ -17,15 +17,6 @@ struct HostedCluster: Sendable {
     var retryAfter: SimDuration = .milliseconds(200)
   }
 
-  /// The watch with which an API server fills its cache.
-  struct EtcdWatch: Sendable {
-    var member: MemberIndex
-    /// The revision up to which events have been sent.
-    var sentRevision: Revision
-    /// The time since which the member has been of no use; nil while it serves.
-    var unusableSince: SimTime?
-  }
-
   /// The longest pause between two retransmissions. A path stands for many connections, and new
   /// ones would not inherit a longer pause.
   private static let longestRetry: SimDuration = .seconds(2)
@@ -105,7 +96,10 @@ struct HostedCluster: Sendable {
       placement: whole.initialPlacement(in: layout, seed: context.engine.seed),
       roundTrip: whole.roundTrip)
     machines = plan.machines(of: etcd.plan) + plan.restoredMachines
-    watches = machines.map { EtcdWatch(member: etcd.member(at: $0), sentRevision: revision) }
+    watches = zip(loads, machines).map { load, position in
+      let local = SubchannelID(load.client, etcd.member(at: position))
+      return EtcdWatch(stream: context.openStream(on: local), sentRevision: revision)
+    }
     let objects = model.objects
     initialObjects =
       whole.steps.contains { $0.isRecovery && $0.group == plan.group } ? objects : nil
@@ -275,6 +269,7 @@ struct HostedCluster: Sendable {
     let id = context.begin(
       kind, of: loads[request.server], key: KeyID(UInt32(firstKey + request.id)), value: value,
       owner: OwnerID(KubernetesClients.Event.self))
+    context.operations[id].deadline = request.deadline
     context.send(id)
     return id
   }
@@ -296,50 +291,20 @@ struct HostedCluster: Sendable {
     }
   }
 
-  private mutating func sendWatchEvents(to server: Int, bytes: Int, _ context: inout ClientContext)
-  {
-    let member = watches[server].member
-    let revision = context.engine.members[member].store.revision
-    guard revision > watches[server].sentRevision else { return }
-    let connection = context.loads[loads[server]].connection(to: member)
-    let size = Engine.frameBytes + bytes
-    let update = KubernetesClients.Event.Kind.cacheUpdate(
-      server: Int16(server), revision: revision.rawValue)
-    guard let arrival = context.engine.send(bytes: size, over: connection, .back) else {
-      // The events do not count as sent, so that the watch resumes here if the connection ends.
-      context.engine.hold(
-        bytes: size, in: connection, .back, for: context.engine.clientActor(loads[0]),
-        arrival: KubernetesClients.Event(kind: update, cluster: Int16(index)), loss: nil)
-      return
-    }
-    watches[server].sentRevision = revision
-    schedule(update, at: arrival, &context)
-  }
-
-  /// Moves watches away from members that are of no use, and lets the model run its health checks.
+  /// Maintains the API servers' etcd clients, and lets the model run its health checks.
   private mutating func tick(_ context: inout ClientContext) {
     let now = context.now
     for (server, load) in loads.enumerated() {
-      let member = watches[server].member
-      let isUsable = !context.isUnusable(member, for: load)
-      watches[server].unusableSince = isUsable ? nil : watches[server].unusableSince ?? now
-      if isUsable { sendWatchEvents(to: server, bytes: 0, &context) }
-      // A refused connection is noticed at once, and silence after gRPC's timeout.
-      let isRefused =
-        !context.engine.isServing(member)
-        && !context.engine.isCut(context.loads[load].path(to: member))
-      guard let since = watches[server].unusableSince, isRefused || now - since >= .seconds(10),
-        let other = context.loads[load].endpoints.firstKnown(where: {
-          !context.isUnusable($0, for: load)
-        })
-      else { continue }
-      (watches[server].member, watches[server].unusableSince) = (other, nil)
+      if !model.isServerRunning(on: server, at: now) { context.restart(load.client) }
+      updateWatch(of: server, &context)
     }
     let leaderless = watches.map {
       context.engine.isRunning($0.member) && context.engine.members[$0.member].knownLeader == .none
     }
     let reachesEtcd = loads.map { load in
-      context.loads[load].endpoints.firstKnown { context.canConnect(load, to: $0) } != nil
+      context.clients[load.client].endpoints.firstKnown {
+        context.clients[load.client][$0].isReady && context.canConnect(load.client, to: $0)
+      } != nil
     }
     let isCut = paths.map(context.engine.network.isCut)
     let serverCount = loads.count

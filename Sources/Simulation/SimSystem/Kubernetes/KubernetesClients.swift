@@ -173,6 +173,12 @@ struct KubernetesClients: ClientKind {
         flush(index, &context)
       }
       return
+    case .connectionChanged(let client):
+      let load = context.clients[client].load
+      guard let index = indexes[context.loads[load].cluster],
+        let server = clusters[index].loads.firstIndex(of: load)
+      else { return }
+      return clusters[index].updateWatch(of: server, &context)
     case .clusterRequestsQueued: return deliverRequests(&context)
     case .runEnded:
       for index in clusters.indices where clusters[index].skipping != nil {

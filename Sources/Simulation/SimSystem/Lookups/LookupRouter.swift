@@ -118,7 +118,7 @@ struct LookupRouter: Sendable {
         return route
       }
     }
-    let paths = members.map(clients.path(to:))
+    let paths = members.map { context.clients[load.client][$0].path }
     return addRoute(usesAgent ? .agent : .direct, nil, clients.station, cluster, paths, &context)
   }
 

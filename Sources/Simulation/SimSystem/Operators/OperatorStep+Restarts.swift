@@ -16,6 +16,9 @@ extension OperatorStep {
   /// The intervals at which a draining and a restarted member are checked (assumed).
   private static let drainPoll: SimDuration = .milliseconds(10)
   private static let healthPoll: SimDuration = .milliseconds(500)
+  /// The time for which a stopped member waits for its peers' connections before its process exits
+  /// (etcd embed/etcd.go, Close).
+  private static let peerListenerTimeout: SimDuration = .seconds(1)
 
   /// Transfers leadership. etcd's MoveLeader polls once per heartbeat interval (server.go), so its
   /// duration is a multiple of that.
@@ -73,11 +76,12 @@ extension OperatorStep {
     switch stage {
     case RestartStage.drain:
       // The member accepts no more requests, and waits up to one request timeout for those that it
-      // has. Watches never end by themselves (etcd embed/etcd.go, Close).
-      system.engine.setDraining(member, true)
+      // has. Streams never end by themselves (etcd embed/etcd.go, Close).
+      system.context.beginDraining(member)
       if mayWait, system.context.isBusy(member) {
         return scheduleAdvance(Self.drainPoll, &system.engine)
       }
+      system.context.closeConnections(at: member, hostSurvives: true)
       enter(RestartStage.handOver, wait: .zero, &system.engine)
     case RestartStage.handOver:
       // A leader transfers its leadership before it stops (etcd server.go, Stop).
@@ -90,7 +94,10 @@ extension OperatorStep {
         return scheduleAdvance(group.heartbeat, &system.engine)
       }
       system.crash(member, hostSurvives: true)
-      enter(RestartStage.start, wait: down, &system.engine)
+      let hasPeers = system.engine.members[member].roster.members.count > 1
+      enter(
+        RestartStage.start, wait: down + (hasPeers ? Self.peerListenerTimeout : .zero),
+        &system.engine)
     case RestartStage.start:
       system.restart(member, with: system.engine.members[member].options.applying(change))
       enter(RestartStage.awaitHealth, wait: Self.healthPoll, &system.engine)
@@ -132,9 +139,16 @@ extension OperatorStep {
     }
     let founders = positions.isEmpty ? remaining : positions.map { all[$0] }
     guard !founders.isEmpty else { return fail("no member is left", &system.engine) }
+    if backup == nil, system.engine.members[founders[0]].node.isLearner {
+      // etcd removes the other members without making this one a voter (server/storage/util.go).
+      system.crash(founders[0], hostSurvives: true)
+      return fail(
+        "etcd panics on a learner; instead, restore its database file with "
+          + "`etcdutl snapshot restore --skip-hash-check`", &system.engine)
+    }
     for member in all {
       system.crash(member, hostSurvives: true)
-      if !founders.contains(member) { system.retire(member, hostSurvives: true) }
+      if !founders.contains(member) { system.retire(member) }
     }
     system.engine.rebuild(cluster, founders: founders, from: backup)
     system.notifyClients(of: .clusterRebuilt(cluster, founders: founders))
@@ -148,16 +162,16 @@ extension OperatorStep {
 extension Engine {
   /// Returns the voter to which `member` transfers its leadership when it stops: the one that has
   /// been connected longest (etcd util.go, longestConnected). Returns nil if it is not the leader
-  /// or has no such peer.
+  /// or has no such peer. The seed decides among peers that connected together.
   fileprivate func leadershipSuccessor(of member: MemberIndex) -> MemberID? {
     guard members[member].isLeader else { return nil }
-    var best: (id: MemberID, since: SimTime)?
+    var best: (id: MemberID, rank: (SimTime, UInt64))?
     for (peer, since) in zip(groups[cluster(of: member)].members, connectionTimes(of: member)) {
       guard peer != member, !runtimes[peer].isPaused, let since,
-        members[member].roster.member(members[peer].id)?.isLearner == false,
-        since < best?.since ?? .distantFuture
+        members[member].roster.member(members[peer].id)?.isLearner == false
       else { continue }
-      best = (members[peer].id, since)
+      let rank = (since, Draws(seed: seed, .tickPhase, runtimes[peer].station.key, 5).draw(0))
+      if rank < best?.rank ?? (.distantFuture, 0) { best = (members[peer].id, rank) }
     }
     return best?.id
   }

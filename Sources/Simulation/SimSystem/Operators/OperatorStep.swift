@@ -89,7 +89,7 @@ struct OperatorStep: Sendable {
         system.notifyClients(of: .siteDestroyed(ClusterID(group), region: region))
       }
       for member in system.engine.members(matching: target) {
-        system.retire(member, hostSurvives: false)
+        system.destroy(member)
       }
       succeed(&system.engine)
     case .restoreSnapshot(_, let members, _, let duration):

@@ -42,10 +42,11 @@ extension ServiceClients {
     case .responded:
       guard let endpoints = call.endpoints else { return false }
       receiveAnswer(endpoints, to: id, &context)
+    case .givingUp: return false
     case .timedOut:
       if call.site == nil {
         let operation = context.operations[id]
-        context.avoidIfUnusable(operation.forwarder ?? operation.member, for: load)
+        context.avoidIfUnusable(operation.forwarder ?? operation.member, for: load.client)
         switchNameServer(of: load, &context)
       }
     }
@@ -135,7 +136,7 @@ extension ServiceClients {
       guard context.operations.contains(id) else { continue }
       let entry = context.operations[id].forwarder ?? context.operations[id].member
       if let failure = lookup.failure {
-        context.avoidIfUnusable(entry, for: load)
+        context.avoidIfUnusable(entry, for: load.client)
         switchNameServer(of: load, &context)
         context.operations[id].failure = failure
         context.finishedOperations.append((id, .failed))
@@ -194,9 +195,11 @@ extension ServiceClients {
   /// resolver does with the name servers of a zone.
   private func switchNameServer(of load: LoadIndex, _ context: inout ClientContext) {
     let next = context.loads[load].nameServers.first { server in
-      context.engine.groups[server.cluster].members.contains { context.canConnect(load, to: $0) }
+      context.engine.groups[server.cluster].members.contains {
+        context.canConnect(load.client, to: $0)
+      }
     }
     guard let next, next.cluster != context.loads[load].cluster else { return }
-    (context.loads[load].cluster, context.loads[load].endpoints) = next
+    (context.loads[load].cluster, context.clients[load.client].endpoints) = next
   }
 }

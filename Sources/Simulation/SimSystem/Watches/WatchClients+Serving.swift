@@ -21,11 +21,11 @@ struct WatchServerState: Sendable {
 
 // The members' side of watches.
 extension WatchClients {
-  /// Handles an event of one client's current connection that happens at its member.
+  /// Handles an event of one client's current attempt that happens at its member.
   mutating func handleAtMember(_ event: Event, _ context: inout ClientContext) {
     let client = Int(event.index)
     guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
-    switch (event.kind, clients[client].connection.stream) {
+    switch (event.kind, clients[client].attempt.stream) {
     case (.stalledResponseArrived, _): resumeAfterStall(client, from: member, &context)
     case (.windowOpened, nil), (.progress, nil): break
     case _ where context.engine.deferIfPaused(member, event): break
@@ -34,7 +34,7 @@ extension WatchClients {
       sendPendingResponses(to: client, from: member, &context)
       scheduleProgress(of: client, at: member, &context)
     case (.windowOpened, _):
-      clients[client].connection.isWaitingForWindow = false
+      clients[client].attempt.isWaitingForWindow = false
       sendPendingResponses(to: client, from: member, &context)
       scheduleSyncLoops(at: member, &context.engine)
     default: openStream(of: client, at: member, &context)
@@ -44,21 +44,20 @@ extension WatchClients {
   private mutating func openStream(
     of client: Int, at member: MemberIndex, _ context: inout ClientContext
   ) {
-    guard context.engine.isServing(member), !context.engine.members[member].node.isLearner else {
-      return closeFromServer(client, timeout: WatchClient.dialTimeout, &context)
+    guard context.acceptsMessage(on: clients[client].subchannel) else { return }
+    guard !context.engine.members[member].node.isLearner else {
+      return closeFromServer(client, .refused, &context)
     }
     let shape = context.loads[clients[client].load].plan.shape
     if shape.requiresLeader, context.engine.members[member].knownLeader == .none {
       context.emit(.watchRefused(clients[client].load))
-      clients[client].refusals += 1
-      return closeFromServer(client, timeout: WatchClient.dialTimeout, &context)
+      return closeFromServer(client, .refused, &context)
     }
-    (clients[client].refusals, clients[client].connection.closesAt) = (0, nil)
     var request = WatchRequest(clients[client].range, from: clients[client].nextRevision)
     request.wantsPrevious = shape.wantsPrevious
     request.wantsProgress = shape.progressEvery != nil
     request.allowsFragments = true
-    clients[client].connection.stream = context.engine.withMember(member) {
+    clients[client].attempt.stream = context.engine.withMember(member) {
       let stream = $0.openWatchStream()
       $0.watch(request, on: stream)
       return stream
@@ -71,35 +70,28 @@ extension WatchClients {
   }
 
   mutating func closeStream(of client: Int, _ engine: inout Engine) {
-    guard let member = clients[client].member, let stream = clients[client].connection.stream.take()
+    guard let member = clients[client].member, let stream = clients[client].attempt.stream.take()
     else { return }
     engine.withMember(member) { $0.closeWatchStream(stream) }
     servers[member].clients.removeAll { $0 == client }
   }
 
-  /// Closes a connection from the member's side. If the link is cut, the client finds out after
-  /// `timeout` at the latest.
+  /// Ends a stream from the member's side, and tells its client with an event of `kind`.
   private mutating func closeFromServer(
-    _ client: Int, timeout: SimDuration, _ context: inout ClientContext
+    _ client: Int, _ kind: Event.Kind, _ context: inout ClientContext
   ) {
-    let arrival = transmit(Engine.frameBytes, .back, of: client, ifHeld: .closed, &context)
-    scheduleConnectionLoss(of: client, at: arrival ?? context.now + timeout, &context)
+    closeStream(of: client, &context.engine)
+    guard let arrival = transmit(Engine.frameBytes, .back, of: client, ifHeld: kind, &context)
+    else { return }
+    context.schedule(event(kind, of: client), for: clients[client].load, at: arrival)
   }
 
-  /// Drops the streams of `member`, which has crashed. A surviving host resets their connections.
-  mutating func dropStreams(
-    at member: MemberIndex, hostSurvives: Bool, _ context: inout ClientContext
-  ) {
-    let connected = servers[member].clients
-    servers[member] = WatchServerState()
-    for client in connected {
-      (clients[client].connection.stream, clients[client].connection.stalled) = (nil, nil)
-      if hostSurvives {
-        closeFromServer(client, timeout: clients[client].keepAlive, &context)
-      } else {
-        scheduleConnectionLoss(of: client, at: context.now + clients[client].keepAlive, &context)
-      }
+  /// Drops the streams of `member`, which has crashed. Only their connections tell the clients.
+  mutating func dropStreams(at member: MemberIndex) {
+    for client in servers[member].clients {
+      (clients[client].attempt.stream, clients[client].attempt.stalled) = (nil, nil)
     }
+    servers[member] = WatchServerState()
   }
 
   // MARK: Sending
@@ -115,15 +107,15 @@ extension WatchClients {
   private mutating func sendPendingResponses(
     to client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
-    while let stream = clients[client].connection.stream,
-      clients[client].connection.stalled == nil,
+    while let stream = clients[client].attempt.stream,
+      clients[client].attempt.stalled == nil,
       context.engine.members[member].watches.pendingCount(in: stream) > 0
     {
-      clients[client].connection.acknowledge(at: context.now)
-      if clients[client].connection.unacknowledgedBytes >= WatchClient.window {
-        guard !clients[client].connection.isWaitingForWindow else { return }
-        clients[client].connection.isWaitingForWindow = true
-        let opens = clients[client].connection.unacknowledged[0].until
+      clients[client].attempt.acknowledge(at: context.now)
+      if clients[client].attempt.unacknowledgedBytes >= WatchClient.window {
+        guard !clients[client].attempt.isWaitingForWindow else { return }
+        clients[client].attempt.isWaitingForWindow = true
+        let opens = clients[client].attempt.unacknowledged[0].until
         return context.schedule(event(.windowOpened, of: client), for: member, at: opens)
       }
       let next = context.engine.withMember(member) { $0.takeWatchResponses(from: stream, limit: 1) }
@@ -143,8 +135,8 @@ extension WatchClients {
     guard
       let arrival = transmit(bytes, .back, of: client, ifHeld: .stalledResponseArrived, &context)
     else {
-      clients[client].connection.stalled = (response, now)
-      return scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
+      clients[client].attempt.stalled = (response, now)
+      return
     }
     deliver(response, bytes: bytes, to: client, from: member, times: (now, arrival), &context)
   }
@@ -161,37 +153,30 @@ extension WatchClients {
     times: (sent: SimTime, arrival: SimTime), _ context: inout ClientContext
   ) {
     let (load, now) = (clients[client].load, context.now)
-    let path = clients[client].paths[context.engine.position(of: member)]
+    let path = context.clients[clients[client].subchannel].path
     let machine = context.engine.groups[context.engine.cluster(of: member)].plan.machine
     let work =
       machine.watchEvent * Int64(response.events.count) + machine.watchMegabyte * Int64(bytes)
       / 1_000_000
     let start = max(now, context.engine.members[member].changesDoneAt)
     let sent = context.queueValueCopy(0, after: work, at: member, from: start)
-    let read = max(
-      clients[client].responseHop.delivery(of: times.arrival + (sent - now)),
-      clients[client].busyUntil)
-    let done = read + context.loads[load].plan.shape.processing * Int64(response.events.count)
-    clients[client].busyUntil = done
-    let acknowledged = done + context.engine.network.medianDelay(of: path.out)
-    clients[client].connection.unacknowledged.append((bytes, acknowledged))
-    clients[client].connection.unacknowledgedBytes += bytes
-    let slot = responses.insert((client, clients[client].connection.number, response, times.sent))
+    let read = clients[client].responseHop.delivery(of: times.arrival + (sent - now))
+    let acknowledged = read + context.engine.network.medianDelay(of: path.out)
+    clients[client].attempt.unacknowledged.append((bytes, acknowledged))
+    clients[client].attempt.unacknowledgedBytes += bytes
+    let slot = responses.insert((client, clients[client].attempt.number, response, times.sent))
     let event = Event(kind: .responseArrived, index: Int32(slot), generation: 0)
     context.schedule(event, for: load, at: read)
   }
 
-  /// Passes on the response that TCP has held, which shows the client that its connection lives.
+  /// Passes on the response that TCP has held.
   private mutating func resumeAfterStall(
     _ client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
-    guard let (response, sent) = clients[client].connection.stalled.take() else { return }
+    guard let (response, sent) = clients[client].attempt.stalled.take() else { return }
     let (bytes, now) = (size(of: response, from: member, context), context.now)
     deliver(response, bytes: bytes, to: client, from: member, times: (sent, now), &context)
-    (clients[client].connection.closesAt, clients[client].connection.pingTimeoutAt) = (nil, nil)
-    clients[client].recordResponse(at: now)
     context.emitRetransmissionWait(now - sent, of: clients[client].load)
-    updatePingTimeout(of: client, &context)
     handleAtMember(event(.windowOpened, of: client), &context)
   }
 
@@ -272,11 +257,11 @@ extension WatchClients {
     let hasLeader = context.engine.members[member].knownLeader != .none
     servers[member].leaderlessChecks = hasLeader ? 0 : servers[member].leaderlessChecks + 1
     for client in servers[member].clients
-    where servers[member].leaderlessChecks >= 3 && clients[client].connection.closesAt == nil
+    where servers[member].leaderlessChecks >= 3
       && context.loads[clients[client].load].plan.shape.requiresLeader
     {
       context.emit(.watchRefused(clients[client].load))
-      closeFromServer(client, timeout: clients[client].keepAlive, &context)
+      closeFromServer(client, .closed, &context)
     }
     if !servers[member].clients.isEmpty { scheduleLeaderCheck(at: member, &context.engine) }
   }

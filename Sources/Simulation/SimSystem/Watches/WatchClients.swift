@@ -14,8 +14,8 @@ struct WatchClients: ClientKind {
       /// A client connects, its request reaches the member, or a response reaches the client.
       case connect = 1
       case requestArrived, responseArrived
-      /// A client finds its connection dead.
-      case connectionLost
+      /// A slow application reads its next response.
+      case read
       /// The flow-control window of a client has room again.
       case windowOpened
       /// The response that TCP has held reaches the client's host.
@@ -28,14 +28,14 @@ struct WatchClients: ClientKind {
       case leaderCheck
       /// A client retries its list.
       case relist
-      /// A client learns that its stalled connection has been closed or reset.
-      case closed
+      /// A client learns that its member has ended the stream, or has refused it.
+      case closed, refused
     }
 
     var kind: Kind
     /// The client, member or response slot that the event concerns, depending on `kind`.
     var index: Int32
-    /// The number of the client's connection, or the member's incarnation, when it was scheduled.
+    /// The number of the client's attempt, or the member's incarnation, when it was scheduled.
     var generation: UInt32
 
     var digestCode: UInt8 { 28 }
@@ -46,10 +46,12 @@ struct WatchClients: ClientKind {
   var clients: [WatchClient] = []
   var servers: IndexedTable<MemberIndex, WatchServerState>
   /// The responses in flight, with the time at which each left its member.
-  var responses: Slab<(client: Int, connection: UInt32, response: WatchResponse, sent: SimTime)> =
+  var responses: Slab<(client: Int, attempt: UInt32, response: WatchResponse, sent: SimTime)> =
     Slab()
-  /// The client and connection of each list in flight. Never iterated.
-  private var lists: [OperationID: (client: Int, connection: UInt32)] = [:]
+  /// The client and attempt of each list in flight. Never iterated.
+  private var lists: [OperationID: (client: Int, attempt: UInt32)] = [:]
+  /// The watcher that uses each etcd client. Never iterated.
+  private var watchers: [ClientIndex: Int] = [:]
 
   init(_ context: inout ClientContext) {
     servers = IndexedTable(repeating: WatchServerState(), count: context.engine.members.count)
@@ -61,6 +63,7 @@ struct WatchClients: ClientKind {
     for number in 0..<count {
       let client = clients.count
       clients.append(WatchClient(number, of: load, &context))
+      watchers[clients[client].client] = client
       context.emit(.watch(client, .created(load, clients[client].range)))
       schedule(.connect, for: client, after: draws.duration(below: .milliseconds(100)), &context)
     }
@@ -73,11 +76,12 @@ struct WatchClients: ClientKind {
     switch event.kind {
     case .responseArrived: receiveResponse(UInt32(index), &context)
     case .syncWatchers, .syncVictims, .leaderCheck: runMemberLoop(event, &context)
-    case _ where clients[index].connection.number != event.generation: break
+    case .read: readResponses(of: index, &context)
+    case _ where clients[index].attempt.number != event.generation: break
     case .connect: connect(index, &context)
-    case .connectionLost: reconnect(index, &context)
     case .relist: relist(index, &context)
-    case .closed: scheduleConnectionLoss(of: index, at: context.now, &context)
+    case .closed: reopen(index, after: .zero, &context)
+    case .refused: reopen(index, after: WatchClient.refusalPause, &context)
     case .requestArrived, .windowOpened, .stalledResponseArrived, .progress:
       handleAtMember(event, &context)
     }
@@ -86,7 +90,7 @@ struct WatchClients: ClientKind {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
     case .kubernetesFault, .siteDestroyed, .rolloutDue, .requestDue,
-      .clusterRequestsQueued, .operatorActs, .runEnded:
+      .clusterRequestsQueued, .operatorActs, .faultChanged, .runEnded:
       break
     case .clusterRebuilt(let cluster, let founders):
       context.emit(.storeRestored(founders[0]))
@@ -100,16 +104,21 @@ struct WatchClients: ClientKind {
       {
         sendPendingResponses(from: member, &context)
       }
-    case .memberCrashed(let member, let hostSurvives):
-      dropStreams(at: member, hostSurvives: hostSurvives, &context)
-    case .faultChanged: for client in clients.indices { updatePingTimeout(of: client, &context) }
+    case .memberCrashed(let member, _): dropStreams(at: member)
+    case .connectionChanged(let etcdClient):
+      guard let client = watchers[etcdClient] else { return }
+      let hasEnded = clients[client].attempt.clientStream.map { !context.isOpen($0) } ?? false
+      guard hasEnded || clients[client].attempt.isWaitingForConnection else { return }
+      endAttempt(of: client, &context)
+      connect(client, &context)
     case .regionChanged(let region, let isLost):
       for client in clients.indices where context.loads[clients[client].load].isLost(with: region) {
         guard isLost else {
           schedule(.connect, for: client, after: .zero, &context)
           continue
         }
-        discardConnection(client, &context.engine)
+        endAttempt(of: client, &context)
+        discardUnread(of: client, at: context.now)
         (clients[client].nextRevision, clients[client].relistingSince) = (Revision(0), nil)
         context.emit(.watch(client, .stopped))
       }
@@ -121,8 +130,8 @@ struct WatchClients: ClientKind {
     _ id: OperationID, _ operation: Operation, _ outcome: OperationOutcome,
     _ context: inout ClientContext
   ) {
-    let (client, connection) = lists.take(id)
-    guard outcome != .abandoned, clients[client].connection.number == connection else { return }
+    let (client, attempt) = lists.take(id)
+    guard outcome != .abandoned, clients[client].attempt.number == attempt else { return }
     guard outcome == .succeeded else {
       return schedule(.relist, for: client, after: .milliseconds(800), &context)
     }
@@ -133,9 +142,9 @@ struct WatchClients: ClientKind {
     connect(client, &context)
   }
 
-  /// Returns an event of `kind` for the current connection of `client`.
+  /// Returns an event of `kind` for the current attempt of `client`.
   func event(_ kind: Event.Kind, of client: Int) -> Event {
-    Event(kind: kind, index: Int32(client), generation: clients[client].connection.number)
+    Event(kind: kind, index: Int32(client), generation: clients[client].attempt.number)
   }
 
   private func schedule(
@@ -144,18 +153,35 @@ struct WatchClients: ClientKind {
     context.schedule(event(kind, of: client), for: clients[client].load, at: context.now + delay)
   }
 
+  /// Replaces a stream that its member has ended.
+  private mutating func reopen(
+    _ client: Int, after pause: SimDuration, _ context: inout ClientContext
+  ) {
+    let subchannel = clients[client].subchannel
+    if clients[client].hasReceived || context.engine.disruptions.hasOccurred {
+      context.avoidIfUnusable(subchannel.member, for: subchannel.client)
+    } else {
+      // The first watch stands for one from before the run, so the first election does not move it.
+      context.clients[subchannel.client].endpoints.repeatTurn()
+    }
+    endAttempt(of: client, &context)
+    schedule(.connect, for: client, after: pause, &context)
+  }
+
+  /// Opens a stream that resumes at `nextRevision`, or waits for a connection.
   private mutating func connect(_ client: Int, _ context: inout ClientContext) {
     guard !context.areClientsDownWithRegion(clients[client].load) else { return }
-    let member = clients[client].endpoints.next(at: context.now)
-    clients[client].member = member
+    guard let stream = context.openStream(of: clients[client].client) else {
+      clients[client].attempt.isWaitingForConnection = true
+      return
+    }
+    (clients[client].member, clients[client].attempt.clientStream) = (stream.member, stream)
     guard
       let arrival = transmit(
         Engine.requestBytes, .out, of: client, ifHeld: .requestArrived, &context)
-    else {
-      return scheduleConnectionLoss(of: client, at: context.now + WatchClient.dialTimeout, &context)
-    }
+    else { return context.startAcknowledgmentTimeout(of: stream.subchannel) }
     let delivery = clients[client].requestHop.delivery(of: arrival)
-    context.schedule(event(.requestArrived, of: client), for: member, at: delivery)
+    context.schedule(event(.requestArrived, of: client), for: stream.member, at: delivery)
   }
 
   /// Sends `bytes` on the connection of `client`, and returns when they arrive. Returns nil if TCP
@@ -164,79 +190,32 @@ struct WatchClients: ClientKind {
     _ bytes: Int, _ direction: ConnectionDirection, of client: Int, ifHeld kind: Event.Kind,
     _ context: inout ClientContext
   ) -> SimTime? {
-    guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
-    let socket = clients[client].sockets[context.engine.position(of: member)]
+    let socket = context.clients[clients[client].subchannel].connection
     if let arrival = context.engine.send(bytes: bytes, over: socket, direction) { return arrival }
     context.engine.hold(
       bytes: bytes, in: socket, direction, for: context.engine.clientActor(clients[client].load),
-      arrival: event(kind, of: client), loss: event(.closed, of: client))
+      arrival: event(kind, of: client))
+    context.startPingTimeout(of: clients[client].subchannel)
     return nil
   }
 
-  /// Makes `client` find its connection dead at `time`, unless it does so earlier.
-  mutating func scheduleConnectionLoss(
-    of client: Int, at time: SimTime, _ context: inout ClientContext
-  ) {
-    if let planned = clients[client].connection.closesAt, planned <= time { return }
-    clients[client].connection.closesAt = time
-    schedule(.connectionLost, for: client, after: time - context.now, &context)
-  }
-
-  /// Closes a dead connection and schedules the next, which resumes at `nextRevision`.
-  private mutating func reconnect(_ client: Int, _ context: inout ClientContext) {
-    guard let due = clients[client].connection.closesAt, due <= context.now else { return }
-    let keepsMember = 1...WatchClient.maxRefusals ~= clients[client].refusals
-    if !keepsMember, let member = clients[client].member {
-      clients[client].endpoints.failed(member, at: context.now)
-      clients[client].refusals = 0
-    }
-    discardConnection(client, &context.engine)
-    clients[client].failures += 1
-    // When every endpoint has failed, the client backs off (clientv3/watch.go, openWatchClient).
-    let hasTriedAll = clients[client].failures > clients[client].endpoints.members.count
-    let pause = keepsMember ? WatchClient.refusalPause : hasTriedAll ? .milliseconds(100) : .zero
-    schedule(.connect, for: client, after: pause, &context)
-  }
-
-  /// Discards the connection of `client` on both sides.
-  private mutating func discardConnection(_ client: Int, _ engine: inout Engine) {
-    closeStream(of: client, &engine)
-    if let member = clients[client].member {
-      engine.close(clients[client].sockets[engine.position(of: member)])
-    }
-    let next = clients[client].connection.number + 1
-    clients[client].connection = WatchClient.Connection(number: next)
-  }
-
-  /// Starts or cancels the timeout of the client's pings after a fault has begun or ended.
-  mutating func updatePingTimeout(of client: Int, _ context: inout ClientContext) {
-    let connection = clients[client].connection
-    guard let member = clients[client].member, connection.stream != nil else { return }
-    let socket = clients[client].sockets[context.engine.position(of: member)]
-    if !context.engine.runtimes[member].isPaused, context.engine.isFlowing(socket) {
-      if connection.closesAt == connection.pingTimeoutAt {
-        clients[client].connection.closesAt = nil
-      }
-      clients[client].connection.pingTimeoutAt = nil
-    } else if connection.pingTimeoutAt == nil {
-      let timeout = clients[client].pingTimeout(ofSilenceSince: context.now)
-      clients[client].connection.pingTimeoutAt = timeout
-      scheduleConnectionLoss(of: client, at: timeout, &context)
-    }
+  /// Discards the stream of `client` on both sides.
+  private mutating func endAttempt(of client: Int, _ context: inout ClientContext) {
+    closeStream(of: client, &context.engine)
+    if let stream = clients[client].attempt.clientStream { context.close(stream) }
+    clients[client].attempt = WatchClient.Attempt(number: clients[client].attempt.number + 1)
   }
 
   private mutating func receiveResponse(_ slot: UInt32, _ context: inout ClientContext) {
-    guard let (client, connection, response, sent) = responses.remove(slot) else {
+    guard let (client, attempt, response, sent) = responses.remove(slot) else {
       preconditionFailure("a watch response arrived twice")
     }
-    guard clients[client].connection.number == connection, let member = clients[client].member,
+    guard clients[client].attempt.number == attempt, let member = clients[client].member,
       !context.areClientsDownWithRegion(clients[client].load)
     else { return }
     context.engine.addToDigest(UInt64(bitPattern: response.revision.rawValue))
     context.engine.addToDigest(UInt64(response.events.count))
-    clients[client].endpoints.answered(member)
-    clients[client].failures = 0
-    clients[client].recordResponse(at: context.now)
+    clients[client].recordResponse(&context)
     if response.isCreated {
       if clients[client].nextRevision == Revision(0) {
         restartWatch(client, after: response.revision, &context)
@@ -244,27 +223,55 @@ struct WatchClients: ClientKind {
         clients[client].isResuming = true
       }
       clients[client].relistingSince = nil
-      return context.emit(.watch(client, .connected))
+      return pass(.connected, to: client, &context)
     }
     if response.isCanceled {
       guard response.compactRevision > Revision(0) else { return }
-      context.emit(.watch(client, .compacted(response.compactRevision)))
-      discardConnection(client, &context.engine)
-      (clients[client].isResuming, clients[client].relistingSince) = (false, context.now)
-      return relist(client, &context)
+      pass(.compacted(response.compactRevision), to: client, &context)
+      endAttempt(of: client, &context)
+      let noticed = max(context.now, clients[client].busyUntil)
+      (clients[client].isResuming, clients[client].relistingSince) = (false, noticed)
+      return schedule(.relist, for: client, after: noticed - context.now, &context)
     }
     if clients[client].isResuming { context.emit(.watch(client, .resumed)) }
     clients[client].isResuming = false
     if response.isProgressNotice {
       clients[client].nextRevision = max(clients[client].nextRevision, response.revision.next)
-      return context.emit(.watch(client, .progress(response.revision)))
+      return pass(.progress(response.revision), to: client, &context)
     }
-    clients[client].connection.fragments += response.events
+    clients[client].attempt.fragments += response.events
     if response.isFragment { return }
-    let events = clients[client].connection.fragments
-    clients[client].connection.fragments = []
+    let events = clients[client].attempt.fragments
+    clients[client].attempt.fragments = []
     if let last = events.last { clients[client].nextRevision = last.revision.next }
-    context.emit(.watch(client, .received(events, from: member, sent: sent)))
+    pass(.received(events, from: member, sent: sent), to: client, &context)
+    let work = context.loads[clients[client].load].plan.shape.processing * Int64(events.count)
+    clients[client].busyUntil = max(clients[client].busyUntil, context.now) + work
+  }
+
+  /// Passes what has arrived to the application of `client`, as soon as that is free.
+  private mutating func pass(
+    _ observation: WatchObservation, to client: Int, _ context: inout ClientContext
+  ) {
+    let wait = clients[client].busyUntil - context.now
+    if wait > .zero {
+      clients[client].unread.append(observation, deadline: context.now + wait)
+      schedule(.read, for: client, after: wait, &context)
+    } else {
+      readResponses(of: client, &context)
+      context.emit(.watch(client, observation))
+    }
+  }
+
+  private mutating func readResponses(of client: Int, _ context: inout ClientContext) {
+    while let observation = clients[client].unread.popFirst(at: context.now, unless: { _ in true })
+    {
+      context.emit(.watch(client, observation))
+    }
+  }
+
+  private mutating func discardUnread(of client: Int, at now: SimTime) {
+    (clients[client].unread, clients[client].busyUntil) = (DeadlineQueue(), now)
   }
 
   /// Makes `client` start afresh with the changes after `revision`.
@@ -280,7 +287,8 @@ struct WatchClients: ClientKind {
   private mutating func relistAfterRestore(_ client: Int, _ context: inout ClientContext) {
     guard !context.areClientsDownWithRegion(clients[client].load) else { return }
     context.emit(.watch(client, .invalidated))
-    discardConnection(client, &context.engine)
+    endAttempt(of: client, &context)
+    discardUnread(of: client, at: context.now)
     (clients[client].isResuming, clients[client].relistingSince) = (false, context.now)
     schedule(.relist, for: client, after: .zero, &context)
   }
@@ -289,8 +297,16 @@ struct WatchClients: ClientKind {
     let (load, key) = (clients[client].load, clients[client].key)
     let value = context.loads[load].nextValue()
     let id = context.begin(.linearizableRange, of: load, key: key, value: value, owner: self.id)
-    lists[id] = (client, clients[client].connection.number)
+    lists[id] = (client, clients[client].attempt.number)
+    context.operations[id].client = clients[client].client
     context.send(id)
+  }
+
+  /// Returns the write `id`, which has just been committed, even if its client has given up.
+  private func committedWrite(_ id: OperationID, _ context: inout ClientContext) -> Operation? {
+    let now = context.now
+    let givenUp = context.uncertainWrites?.recordCommit(of: id, at: now)
+    return context.operations.contains(id) ? context.operations[id] : givenUp
   }
 
   /// Emits the changes in the output of `member`, against which the watchers' events are checked.
@@ -303,13 +319,12 @@ struct WatchClients: ClientKind {
         let commit = context.engine.groups[cluster].traces.commits.trace(of: entry.index)
         var origin = ChangeLog.Origin(revision: entry.revision, commit: commit ?? CommitTrace())
         let request = MemberRequestID(entry.data.word(at: 0, count: 8))
-        if case .client(let id) = RequestOwner(request),
-          let server = context.operations.member(serving: id),
-          context.engine.cluster(of: server) == cluster
+        if case .client(let id) = RequestOwner(request), let write = committedWrite(id, &context),
+          context.engine.cluster(of: write.member) == cluster
         {
-          origin.writer = (context.operations[id].load, server)
-          origin.intended = context.updates[id]?.since ?? context.operations[id].intended
-          origin.times = context.operations[id].times
+          origin.writer = (write.load, write.member)
+          origin.intended = context.updates[id]?.since ?? write.intended
+          origin.times = write.times
           // The write had to wait until its member knew a leader.
           if origin.times.proposed == .zero { origin.times.proposed = origin.commit.proposed }
         }

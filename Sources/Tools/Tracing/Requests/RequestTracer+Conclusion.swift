@@ -54,7 +54,9 @@ extension RequestTracer {
   /// A sentence that names a member which the failed request needed, and which was down or paused
   /// for most of the time; nil if there is none.
   private var outage: String? {
-    let needed = [attempts.last?.server, path?.leader ?? path?.unhandled?.member].compactMap(\.self)
+    let needed = [
+      connectionWait?.member ?? attempts.last?.server, path?.leader ?? path?.unhandled?.member,
+    ].compactMap(\.self)
     let period = request.due.nanoseconds..<request.ended.nanoseconds
     return needed.first { log.timeDown($0.number, in: period) * 2 > latency }.map {
       let time = PlainNumber.duration(log.timeDown($0.number, in: period))
@@ -89,6 +91,10 @@ extension RequestTracer {
 
   /// A sentence that says how far the last attempt came; nil if the error says it all.
   private var obstacle: String? {
+    if let member = connectionWait?.member {
+      return "Its client has no connection to \(log.name(of: member)), and gRPC backs off between "
+        + "its attempts to open one."
+    }
     guard let attempt = attempts.last else { return nil }
     let name = log.name(of: attempt.server)
     if attempt.latest == nil, isStalled(attempt, since: attempt.sent) {
@@ -97,7 +103,8 @@ extension RequestTracer {
     }
     guard attempt.latest != nil else { return "Its request does not reach \(name)." }
     if let path, path.result == nil {
-      return attempt.error?.contains("timed out") ?? true ? path.obstacle : nil
+      let hasTimedOut = attempt.error.map { $0.contains("timed out") || $0.contains("deadline") }
+      return hasTimedOut ?? true ? path.obstacle : nil
     }
     if attempt.hasResponse, path != nil || !request.kind.isLinearizableRead { return nil }
     if let departure = attempt.departure, !attempt.hasResponse {
@@ -124,7 +131,7 @@ extension RequestTracer {
     }
     let finalStart = attempts.last?.sent ?? 0
     for step in chain {
-      guard step.start >= finalStart else {
+      guard step.start >= finalStart || step.step.kind == .connectionWait else {
         add(step.duration, earlierAttempts)
         continue
       }
@@ -183,6 +190,7 @@ extension RequestTracer {
       return "the leader's round trip to \(quorum) (\(follower))"
     case .fsync, .diskWait: return "fsyncs"
     case .retransmissionWait: return "TCP to retransmit on a stalled connection"
+    case .connectionWait: return "the client to connect again"
     case .previousRead where isHeldByTCP(step):
       return "the previous ReadIndex round, which TCP holds"
     case .previousRead: return Self.previousRound

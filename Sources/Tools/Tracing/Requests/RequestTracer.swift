@@ -64,6 +64,8 @@ final class RequestTracer {
   let initialLeader: MemberIndex?
   /// The index of the entry of the latest attempt that had one.
   private var previousIndex: LogIndex = 0
+  /// The nearest endpoint of a client that has no connection, and since when the request waits.
+  private(set) var connectionWait: (member: MemberIndex, since: Int64)?
 
   var request: EndedRequest { choice.request }
 
@@ -105,15 +107,19 @@ final class RequestTracer {
   }
 
   private func consume(_ stage: RequestStage) {
-    if case .sent(let member, let connection, let delay) = stage {
+    if case .waitsForConnection(let member) = stage {
+      connectionWait = connectionWait ?? (member, log.now)
+    } else if case .sent(let member, let connection, let delay) = stage {
       closeAttempt()
+      addConnectionWait()
+      connectionWait = nil
       return attempts.append(
         Attempt(to: member, over: connection, sent: log.now, linkDelay: delay.nanoseconds))
     }
     guard let attempt = attempts.last else { return }
     let server = attempt.server.number
     switch stage {
-    case .sent: break
+    case .sent, .waitsForConnection: break
     case .arrived(let member): recordArrival(of: attempt, at: member)
     case .admitted:
       guard let arrival = attempt.latest else { return }
@@ -203,8 +209,16 @@ final class RequestTracer {
     (step.step.end, step.step.isHarm) = (response.end, true)
   }
 
+  private func addConnectionWait() {
+    guard let since = connectionWait?.since else { return }
+    last = log.add(
+      .connectionWait, "waits for a connection", .event(StepLog.clientLane), since: since,
+      after: last, wait: clientWait)
+  }
+
   private func finish(error: String?) {
     closeAttempt(isLast: true)
+    addConnectionWait()
     guard let error else { return }
     last = log.add(.error, error, .event(StepLog.clientLane), after: last, wait: clientWait)
     last?.step.isHarm = true

@@ -10,6 +10,8 @@ public struct HeldWrite: Sendable {
   var operation: Operation
   /// What the member proposes; nil for a plain write. An owner sets it when the operation fails.
   public var command: Command?
+  /// Whether it has arrived after its client gave up, and has queued for the member's processor.
+  var isQueued: Bool = false
 }
 
 // The requests and responses that a stalled connection holds.
@@ -20,12 +22,13 @@ extension ClientContext {
     bytes: Int, of id: OperationID, with member: MemberIndex, _ direction: ConnectionDirection,
     isBulk: Bool = false
   ) -> SimTime? {
-    let load = operations[id].load
+    let client = operations[id].client
     guard operations[id].kind.namesService else {
-      let connection = loads[load].connection(to: member)
+      let connection = clients[client][member].connection
       return engine.send(bytes: bytes, over: connection, direction, isBulk: isBulk)
     }
-    let paths = loads[load].path(to: member)
+    guard !engine.runtimes[member].isDestroyed else { return nil }
+    let paths = clients[client][member].path
     let path = direction == .out ? paths.out : paths.back
     return engine.send(bytes: bytes, on: path, as: .client, isBulk: isBulk)
   }
@@ -34,17 +37,30 @@ extension ClientContext {
   /// client, where its timeout still cancels it.
   mutating func holdRequest(_ id: OperationID, bytes: Int) {
     let (load, member) = (operations[id].load, operations[id].member)
-    startAcknowledgmentTimeout(of: load, at: member)
+    startAcknowledgmentTimeout(of: operations[id].subchannel)
     guard !operations[id].kind.namesService else { return }
-    let (connection, attempt) = (loads[load].connection(to: member), operations.attempt(at: id))
+    let (connection, attempt) = (
+      clients[operations[id].subchannel].connection, operations.attempt(at: id)
+    )
     let isHeld = engine.hold(
       bytes: bytes, in: connection, .out, for: ActorID(member),
-      arrival: RequestEvent.heldRequestArrived(attempt), loss: .heldMessageLost(attempt))
+      arrival: RequestEvent.heldRequestArrived(attempt))
     if isHeld, operations[id].kind.changesObjects {
       heldWrites[id] = HeldWrite(operation: operations[id])
     } else if !isHeld, let time = engine.nextRetransmission(of: connection) {
       schedule(RequestEvent.connectionRetried(attempt), for: load, at: time)
     }
+  }
+
+  /// Leaves a request in the socket of its member, which is paused.
+  mutating func holdAtPausedMember(_ attempt: AttemptID) {
+    let operation = operations[attempt.operation]
+    guard operation.kind.changesObjects else {
+      _ = engine.deferIfPaused(operation.member, RequestEvent.requestArrived(attempt))
+      return
+    }
+    heldWrites[attempt.operation] = HeldWrite(operation: operation)
+    engine.deferWrite(RequestEvent.heldRequestArrived(attempt), at: operation.member)
   }
 
   /// Sends a request for which its connection had no room, unless its client has stopped waiting.
@@ -61,8 +77,9 @@ extension ClientContext {
     guard !operations[id].kind.namesService else { return }
     let load = operations[id].load
     engine.hold(
-      bytes: bytes, in: loads[load].connection(to: member), .back, for: engine.clientActor(load),
-      arrival: event, loss: .heldMessageLost(operations.attempt(at: id)))
+      bytes: bytes, in: clients[operations[id].client][member].connection, .back,
+      for: engine.clientActor(load),
+      arrival: event)
   }
 
   /// Passes a request that was held to its member. Returns it instead if it is a write whose client
@@ -70,17 +87,25 @@ extension ClientContext {
   public mutating func receiveHeldRequest(_ attempt: AttemptID) -> HeldWrite? {
     let id = attempt.operation
     if let member = heldWrites[id]?.operation.member,
-      engine.deferIfPaused(member, RequestEvent.heldRequestArrived(attempt))
+      engine.runtimes[member].isPaused
     {
+      engine.deferWrite(RequestEvent.heldRequestArrived(attempt), at: member)
       return nil
     }
     let write = heldWrites.removeValue(forKey: id)
     if operations.isCurrent(attempt) {
-      schedule(RequestEvent.requestArrived(id), for: operations[id].member, at: now)
+      schedule(RequestEvent.requestArrived(attempt), for: operations[id].member, at: now)
       return nil
     }
-    guard let write, engine.isServing(write.operation.member) else { return nil }
-    return write
+    guard var write, engine.isServing(write.operation.member) else { return nil }
+    if write.isQueued { return write }
+    write.isQueued = true
+    heldWrites[id] = write
+    let member = write.operation.member
+    let done = engine.process(
+      engine.groups[engine.cluster(of: member)].plan.machine.request, at: member)
+    schedule(RequestEvent.heldRequestArrived(attempt), for: member, at: done)
+    return nil
   }
 
   /// Gives a write whose client has given up an ID, until `endServing` follows in the same event.
@@ -91,12 +116,14 @@ extension ClientContext {
     return operations.insert(operation)
   }
 
-  public mutating func endServing(abandoned id: OperationID) { _ = operations.remove(id) }
+  public mutating func endServing(abandoned id: OperationID) {
+    rememberIfUncertain(id, operations.remove(id))
+  }
 
   /// Emits how long `operation` was in flight while a connection that it needed was stalled.
   func measureRetransmissionWait(of operation: Operation) {
     guard operation.isMeasured, !operation.kind.namesService else { return }
-    let connection = loads[operation.load].connection(to: operation.contactedMember)
+    let connection = clients[operation.subchannel].connection
     var wait = engine.timeStalled(connection, since: operation.intended)
     if !operation.kind.isSerializableRead {
       wait = max(wait, engine.timeStalled(operation.member, since: operation.intended))
@@ -107,15 +134,5 @@ extension ClientContext {
   public func emitRetransmissionWait(_ wait: SimDuration, of load: LoadIndex) {
     let labels = engine.plan.labels(region: loads[load].plan.region)
     engine.emit(.sample(.retransmissionWait, labels, wait.nanoseconds))
-  }
-
-  /// Forgets a message whose connection has ended. Returns whether its client still waits for it,
-  /// and gets a reset.
-  public mutating func loseHeldMessage(_ attempt: AttemptID) -> Bool {
-    let id = attempt.operation
-    heldWrites[id] = nil
-    guard operations.isCurrent(attempt), operations[id].failure != .silent else { return false }
-    let member = operations[id].contactedMember
-    return engine.isFlowing(loads[operations[id].load].connection(to: member))
   }
 }
