@@ -101,8 +101,8 @@ final class StepRunTests: XCTestCase {
     XCTAssertLessThan(took(result, 1), 5_000_000_000)
     XCTAssertTrue(result.timeline.contains { $0.kind == .restart && $0.subject == "new-0" })
     XCTAssertFalse(result.timeline.contains { $0.kind == .restart && $0.subject == "etcd-1" })
-    // What was under way at the dead member, and nothing later.
-    XCTAssertLessThanOrEqual(try XCTUnwrap(scalar(result, .operationsFailed)), 5)
+    // The clients send five writes a second to the dead member until their timeout of 9 s.
+    XCTAssertEqual(try XCTUnwrap(scalar(result, .operationsFailed)), 45, accuracy: 1)
   }
 
   func testARemovedLeaderStopsWithinASecondAndAnotherIsElected() throws {

@@ -38,7 +38,8 @@ extension Member {
     submit(Entry(data: data), request: request, at: now, books: &books, output: &output)
   }
 
-  /// Gives up the newest proposal that waits for a leader at `deadline`, if it is that of `request`.
+  /// Gives up the newest proposal that waits for a leader at `deadline`, if it is that of
+  /// `request`.
   package mutating func limitWaitForLeader(of request: MemberRequestID, until deadline: SimTime) {
     if leaderless.last?.request == request { leaderless[leaderless.count - 1].until = deadline }
   }

@@ -63,8 +63,8 @@ extension Member {
     return expired
   }
 
-  /// Returns whether the leader confirms its leadership with a linearizable read before it renews or
-  /// revokes a lease (etcd server.go, ensureLeadership).
+  /// Returns whether the leader confirms its leadership with a linearizable read before it renews
+  /// or revokes a lease (etcd server.go, ensureLeadership).
   package func mustConfirmLeadership(at now: SimTime) -> Bool {
     options.server.confirmsBeforeRevoking
       && now - lastTick > options.heartbeat * Self.ticksOfIdleness

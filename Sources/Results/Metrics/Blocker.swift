@@ -115,6 +115,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case notExported
   /// As the stages of `DowntimeStage` with these names.
   case reconnecting, oldLog
+  /// etcd works again, but no API server has dialed it yet.
+  case etcdBackoff
 
   /// Whether the callers' cluster has an outdated view of the service's endpoints.
   package var isStaleDiscovery: Bool {
@@ -145,7 +147,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   /// Whether the cluster's API takes no writes.
   public var stopsAPI: Bool {
     awaitsLeader
-      || [.clusterLost, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers].contains(self)
+      || [.clusterLost, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers, .etcdBackoff]
+        .contains(self)
   }
 
   /// Whether etcd has no leader, although a majority of its members runs and is not cut off.

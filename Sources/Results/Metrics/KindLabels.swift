@@ -55,23 +55,30 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case clientRetransmission
   /// A member accepts connections again, but the clients wait before they dial it.
   case clientBackoff
+  /// The clients' member takes no new requests, and waits for its open streams before it stops.
+  case gracefulStop
 }
+
+/// A part of the time in which a client has no connection, as in `Metric.disconnected`.
+package enum DisconnectionPart: String, Sendable { case total, gracefulStop, backoff }
 
 /// What kept a lost lease from being renewed. These are the `kind` labels of `Metric.leasesLostBy`.
 package enum RenewalObstacle: String, CaseIterable, Sendable {
   /// No member accepts the holder's connections, or one would and the holder waits before it dials.
   case noConnection, clientBackoff
-  /// The holder's stream stays with a member that is paused, cut off or gone.
-  case silentMember
+  /// The holder's stream stays with a member that is paused or gone, or beyond a partition.
+  case silentMember, clientCutOff
   /// The stream is blocked by a renewal that was forwarded to such a leader.
   case silentLeader
-  case noLeader
+  case noLeader, noQuorum
   case backendBlocked
   /// A leader whose Raft loop is stalled confirms its leadership first.
   case leadershipCheck
   /// The leader first applies the entries that are committed.
   case applyBacklog
   case slowResponse
+  /// Its keepalives were answered in time, but by a deposed leader or before a restore.
+  case unseenRenewals
 }
 
 /// A resource for which work had to queue. These are the `kind` labels of `Metric.queueWait`.

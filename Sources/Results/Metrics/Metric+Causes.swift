@@ -5,7 +5,7 @@ extension Metric {
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
-    .retransmissionWait, .leasesLostBy, .addedDelay,
+    .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
     .lagBy,
   ]
 
@@ -116,6 +116,14 @@ extension Metric {
     [.region], needs: [.load],
     meaning: "Time for which a successful request or a watch waited until TCP retransmitted on a "
       + "connection that a cut had stalled.")
+  public static let disconnected: Metric = Metric(
+    .distribution, "client.disconnected", "time without a connection", .duration, .lower,
+    [.region, .kind],
+    meaning: "Time until a client of etcd had a connection again. `kind` is total, or one of its "
+      + "parts: its member's gracefulStop, or a backoff of over 2 s after that member's return.")
+  public static let disarmedWhileFull: Metric = Metric(
+    .scalar, "store.disarmedWhileFull", "alarms disarmed too early", .count, .lower, [.cluster],
+    meaning: "Number of steps that disarmed an alarm while a database was above 90% of its quota.")
   public static let leasesLostBy: Metric = Metric(
     .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower, [.region, .kind],
     needs: [.load],

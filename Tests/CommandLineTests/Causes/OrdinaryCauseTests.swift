@@ -35,6 +35,50 @@ final class OrdinaryCauseTests: XCTestCase {
     }
   }
 
+  func testClientsLeasesAndProceduresHaveTheirCauses() throws {
+    let puts =
+      "{ name: puts, from: dc, member: dc-b, arrivals: { fixed: 10/s }, keys: { count: 2 } }"
+    let holders = "{ from: dc, member: dc-b, operation: lease, clients: 12 }"
+    let watcher =
+      "{ from: dc, operation: watch, clients: 1, objects: any, watch: { processing: 1s } }"
+    let crash = "faults: [{ at: 5s, for: 20s, kind: crash, target: dc-b }]"
+    let restart = "steps: [{ at: 15s, do: restart, target: dc-b }]"
+    let pause = "faults: [{ at: 15s, kind: pause, target: dc-a }]"
+    let base = """
+      duration: 50s
+      regions: [dc]
+      groups: [{ name: etcd, members: { dc: 3 }, leader: dc-a }]
+
+      """
+    let rows: [(loads: String, events: String, right: String, wrong: String)] = [
+      (puts, crash, "gRPC's backoff", "streams"),
+      ("\(puts), \(holders)", restart, "a graceful stop 7 s", "election"),
+      (holders, pause, "renewals that wait for an unresponsive leader", "backoff"),
+      ("\(puts), \(watcher)", "", "watchers that read events too slowly", "relist"),
+    ]
+    for (loads, events, right, wrong) in rows {
+      check(try screen("\(base)load: [\(loads)]\n\(events)"), has: right, not: wrong)
+    }
+    // After a defragmentation, the alarm returns only because the database fills again.
+    for first in ["", "{ at: 30s, do: defragment }, "] {
+      let text = try screen(
+        "\(base)load: [\(puts)]\nsteps: [\(first){ at: 32s, do: disarmAlarm }]",
+        "load.valueSize=50kB",
+        "groups.quota=1MB", "groups.compactEvery=8s")
+      XCTAssertEqual(text.contains("`defragment` every member"), first.isEmpty, text)
+    }
+  }
+
+  func testAPIServersBackOffUnlessTheyHaveAnotherMember() throws {
+    let yaml = """
+      duration: 70s
+      kubernetes: { controlPlane: us-east-1, nodes: 3, rollout: false }
+      steps: [{ at: 10s, do: restart }]
+      """
+    check(try screen(yaml), has: "API servers reconnect up to", not: "quorum")
+    check(try screen(yaml, "kubernetes.etcdServers=all"), has: "No request fails", not: "backoff")
+  }
+
   func testRetransmissionExplainsShortCutsAndTheWaitAfterLongOnes() throws {
     for members in ["a: 2, b: 1", "a: 3"] {
       let yaml = """

@@ -269,7 +269,7 @@ final class PeriodTests: XCTestCase {
     let load = """
       load:
         - { from: a, arrivals: { fixed: 20/s } }
-        - { from: c, operation: watch, clients: 1, objects: any }
+        - { from: c, members: nearestOnly, operation: watch, clients: 1, objects: any }
 
       """
     let table: KeyValuePairs<String, String> = [

@@ -44,6 +44,17 @@ final class TraceDrawingTests: XCTestCase {
     }
   }
 
+  func testARequestWithoutAConnectionIsShownAsWaiting() throws {
+    for (length, fails) in [("500ms", false), ("4s", true)] {
+      let crash = "{ at: 3s, for: \(length), kind: crash, target: near }"
+      let options = ["--from", "near", "--at", "3100ms", "--set", "load.members=nearestOnly"]
+      let trace = try XCTUnwrap(PrintedTrace.of(scenario(faults: crash), options))
+      XCTAssertEqual(trace.error != nil, fails)
+      XCTAssertTrue(trace.awaited.contains { $0.kind == "connectionWait" }, trace.conclusion)
+      XCTAssertTrue(trace.conclusion.contains("connect"), trace.conclusion)
+    }
+  }
+
   /// The connections to "far" are retried after about 3 and 6 s, and "near" crashes between those.
   func testAFailedWriteNamesTheBackoffThatPreventsAQuorum() throws {
     let faults = """

@@ -1,8 +1,8 @@
 import FedsimResults
 import XCTest
 
-/// What clientv3 does when its members fail. It dials about 1, 2.6, 5.2, 9.3 and 15.8 s after it has
-/// lost a connection. `Benchmarks/real` has measurements of each situation.
+/// What clientv3 does when its members fail. It dials about 1, 2.6, 5.2, 9.3 and 15.8 s after it
+/// has lost a connection. `Benchmarks/real` has measurements of each situation.
 final class ClientConnectionTests: XCTestCase {
   private static let puts: String = "operation: put, arrivals: { fixed: 6/s }"
   private static let watcher: String = "operation: watch, clients: 1, objects: any"

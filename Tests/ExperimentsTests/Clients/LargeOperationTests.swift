@@ -122,7 +122,7 @@ final class LargeOperationTests: XCTestCase {
     let result = world.result(isComplete: true)
     XCTAssertEqual(errors(result).keys.sorted(), ["etcdserver: mvcc: database space exceeded"])
     XCTAssertEqual(world.system.engine.members.map(\.store.alarms.isEmpty), [false, false, false])
-    XCTAssertLessThanOrEqual(world.system.engine.members[MemberIndex(0)].store.backendSize, 20_000)
+    XCTAssertLessThanOrEqual(world.system.engine.members[MemberIndex(0)].store.bytesInUse, 20_000)
   }
 
   func testAnAlarmLastsUntilItIsDisarmed() throws {

@@ -64,7 +64,8 @@ final class LeaseRenewalTests: XCTestCase {
       let scenario = ClientScenario(
         seconds: 12, cluster: "version: '\(version)', processing: { apply: 50ms }",
         loads: [
-          holders(at: member, ttl: 5, count: 2), "operation: put, clients: 60, during: [3s, 12s]",
+          holders(at: member, ttl: 5, count: 2),
+          "operation: put, arrivals: { fixed: 60/s }, during: [3s, 12s]",
         ])
       XCTAssertEqual(try losses(scenario, to: .applyBacklog) > 0, isLost, "\(version), \(member)")
     }

@@ -100,11 +100,11 @@ final class StalledConnectionTests: XCTestCase {
     XCTAssertEqual(outcome.sum(.watchEvents), 70, accuracy: 1)
   }
 
-  /// Real members served 0.5 to 0.7 s after their region had returned.
+  /// Real members served 0.5 to 0.7 s after their region had returned. The client dials then.
   func testARestartedMemberDoesNotWaitForItsOldConnections() throws {
     for seed: UInt64 in 1...8 {
       let outcome = try run(
-        "home: 2, far: 1", loads: ["\(Self.writes), timeout: 1s"],
+        "home: 2, far: 1", loads: ["\(Self.writes), timeout: 1s, keepAlive: 3s"],
         faults: ["at: 4s, for: 6s, kind: regionLoss, region: far"], seconds: 13, seed: seed)
       XCTAssertEqual(outcome.seconds(.unserved, .value), 6.6, accuracy: 0.5, "seed \(seed)")
     }

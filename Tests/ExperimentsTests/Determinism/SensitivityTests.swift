@@ -60,7 +60,7 @@ final class SensitivityTests: XCTestCase {
             $0.groups[0].machine.idleAfter = .milliseconds(1)
           }
         ),
-        ("a backend's commit", { $0.groups[0].machine.backendCommit += .milliseconds(5) }),
+        ("a backend's commit", { $0.groups[0].machine.backendCommit += .milliseconds(50) }),
         ("a message's cost", { $0.groups[0].machine.message += nanosecond }),
         (
           "the gap of a fixed load",

@@ -92,6 +92,8 @@ extension Blocker {
     case .etcdElection: ("etcd election", "the election of an etcd leader\(place)", nil)
     case .reconnecting:
       ("TCP's backoff", "etcd members that wait for TCP's next retransmission\(place)", nil)
+    case .etcdBackoff:
+      ("gRPC's backoff", "the API servers' backoff before they dial etcd again\(place)", nil)
     case .oldLog:
       (
         "old logs",

@@ -244,10 +244,16 @@ struct LatencyCauses {
     case .memberDisk: return disk("the WAL fsync on the member that takes the request")
     case .noLeader where outcome.total(.elections) == 0 && isRetransmission(time, split):
       return .retransmission
+    case .noLeader where row.measured?.quantity == .keepAlive && outcome.total(.elections) == 0:
+      return settings[.stepTime] == nil
+        ? RootCause(.latency(factor), "the wait for earlier renewals on the same stream", nil)
+        : RootCause(.stage(.backendBlocked), "defragmentation, which blocks renewals", .stepTime)
     case .noLeader:
       return outcome.repeatedElections(in: scope(of: split))
         ?? RootCause(.latency(factor), "the wait for a leader", nil)
-    case .clientWait: return RootCause(.latency(factor), "failed attempts and retries", nil)
+    case .clientWait:
+      return outcome.missingConnection(in: split.region, explaining: time)
+        ?? RootCause(.latency(factor), "failed attempts and retries", nil)
     case .serving: return causeOfServing(time, split)
     case .apply where settings[.session] != nil:
       return RootCause(

@@ -65,7 +65,7 @@ extension MeasuredCauses {
       return [(stage.rawValue, Breakdown.Part(title, kind, text, key, time(stage.rawValue)))]
     }
     let all = [
-      parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers),
+      parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers, .etcdBackoff),
       part(.takeover, "new manager", "the wait for a new controller manager"),
       parts(.grace, .markingQueue, .taintsRestricted),
       part(.taintQueue, "taint queue", "the rate at which dead nodes are tainted", .taintEvery),

@@ -34,7 +34,7 @@ extension MeasuredCauses {
       isRecovery: true, stages.map(\.part))
     let last = run.remainingBlockers(of: .downtimeStage, figure.filter).first(where: isOwn)
     // TCP recovers by itself, so these waits are only the end of the partition's harm.
-    var passing: [DowntimeStage] = [.reconnecting, .clientRetransmission, .clientBackoff]
+    var passing: [DowntimeStage] = [.reconnecting, .clientRetransmission]
     if stages.contains(where: { $0.stage == .reconnecting }) {
       passing += [.unknownLeader, .catchUp]
     }

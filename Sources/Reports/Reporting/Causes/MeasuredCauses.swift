@@ -17,7 +17,10 @@ package struct MeasuredCauses {
 
   package init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
-    let requests = ScoreRow.latencies.filter { $0.measured?.quantity.isRequest == true }
+    let hasSlowWatchers = outcome.settings[.watchProcessing] != nil
+    let requests = ScoreRow.latencies.filter {
+      $0.measured?.quantity.isRequest == true || hasSlowWatchers && $0.measured?.quantity == .watch
+    }
     // The nanoseconds from which a figure of normal operation deserves an explanation.
     let slow: [(ScoreRow, Int64)] =
       requests.map { ($0, Self.slowLatency) } + [

@@ -32,6 +32,7 @@ struct MeasuredEvents {
       }
     }
     guard !harms.isEmpty else { return found }
+    found += outcome.returningAlarm + outcome.lateConnections
     let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
     if outcome.settings[.faultDiskDelay] != nil {
       if stall >= 100_000_000, isDiskAtFault, harms.contains(where: { $0.baseline == nil }) {
@@ -104,6 +105,7 @@ struct MeasuredEvents {
       return nil
     }
     let region = figure.filter[.to] ?? figure.filter[.region]
+    if isWatch, let cause = outcome.missingConnection(in: region, explaining: time) { return cause }
     // A catch-up begins when the partition ends.
     let stages: [DowntimeStage] = isWatch ? [.memberCutOff, .reconnecting] : [.reconnecting]
     let scope = CauseScope(phases: [.fault, .after])
@@ -185,15 +187,6 @@ struct MeasuredEvents {
     return "API requests wait up to \(longest) for TCP to retransmit, and none fails."
   }
 
-  /// A sentence on a NOSPACE alarm that was raised again after a step had disarmed it.
-  private var returningAlarm: String? {
-    guard outcome.clusters.contains(where: { worst(.alarms, Labels(.cluster, $0.name)) > 1 }) else {
-      return nil
-    }
-    return "The NOSPACE alarm returns after it is disarmed. To free space, compact the history and "
-      + "`defragment` every member before `disarmAlarm`."
-  }
-
   /// Returns what the control plane went through, and what it did not do. The causes of the
   /// `explained` rows have been given already.
   func effects(besides explained: [ScoreRow]) -> [String] {
@@ -202,7 +195,7 @@ struct MeasuredEvents {
     let rollout =
       isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
     var found =
-      [rollout, returningAlarm, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
+      [rollout, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     if harms.contains(.leasesLost), !explained.contains(.leasesLost),
       let why = reason(for: .leasesLost)

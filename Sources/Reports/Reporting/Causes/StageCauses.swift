@@ -86,11 +86,14 @@ struct StageCauses {
     case .reconnecting: Blocker.reconnecting.part(0, in: outcome).cause
     case .clientRetransmission:
       RootCause(.stage(stage), "clients that wait for TCP's next retransmission", nil)
-    case .clientBackoff: .clientBackoff
+    case .gracefulStop:
+      RootCause(.stage(stage), "a stopping member that waits for its open streams", .clientMembers)
+    case .clientBackoff:
+      RootCause(.stage(stage), "gRPC's backoff before the clients connect again", nil)
     case .clientTimeout
     where outcome.settings[.keepAlive] != nil && !outcome.hasData(.keepAliveTimeouts):
       RootCause(
-        .stage(stage), "the time until TCP gives up a connection to a dead or cut-off member", nil)
+        .stage(stage), "clients that keep their connection to an unresponsive member", nil)
     case .clientTimeout:
       RootCause(
         .stage(stage), "clients that wait for an unresponsive member until they time out",
@@ -151,9 +154,6 @@ struct StageCauses {
 }
 
 extension RootCause {
-  static let clientBackoff: RootCause = RootCause(
-    .stage(.clientBackoff), "gRPC's backoff before the clients connect again", nil)
-
   /// The cause of requests that a cut has delayed, but not failed.
   static let retransmission: RootCause = RootCause(
     .blocker(.reconnecting), "messages that TCP holds until it retransmits after the fault", nil)

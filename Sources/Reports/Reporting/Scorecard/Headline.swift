@@ -52,11 +52,15 @@ struct Headline {
     var findings: [VerdictLine] = []
 
     for row in harms
-    where chosen.contains(row) || card.isUnended(row) || row == .dataLoss || row == .callDowntime {
+    where chosen.contains(row) || card.isUnended(row)
+      || [.dataLoss, .callDowntime, .leasesLost].contains(row)
+    {
       for (index, claim) in statement.claims(about: row).enumerated() {
         var finding = VerdictLine(row, claim, after: findings.last?.reason)
         finding.isUnended = card.isUnended(row)
-        if row == .callDowntime, index == 0 { finding.need = .requiredWithCause }
+        if [.callDowntime, .leasesLost].contains(row), index == 0 {
+          finding.need = .requiredWithCause
+        }
         findings.append(finding)
       }
     }

@@ -170,7 +170,7 @@ extension ScenarioSchema {
       Key.stored(
         "keepAlive", \.keepAlive,
         .optional(.duration(.wait), nilAs: "the first request that times out"),
-        fallback: "a timeout closes the connection only if the member has died",
+        fallback: "the first timeout makes clients avoid the member; 40 s for watchers",
         flag: "etcd clientv3.Config DialKeepAliveTime plus DialKeepAliveTimeout",
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
           + "API server uses 40 s. With a value of up to a minute, they also close it 10 s after a "

@@ -35,7 +35,7 @@ extension ScenarioSchema {
     oneByOne + [
       Key.manual(
         "downFor", .duration(.wait), default: "2s",
-        "How long each member stays down before it is started again.")
+        "How long each member stays down between the exit of its process and its next start.")
     ]
 
   static let stepKeys: KeyTable<StepPlan> = KeyTable(
@@ -156,8 +156,8 @@ extension ScenarioSchema {
       oneByOne),
     .init(
       "disarmAlarm",
-      "Clears the NOSPACE alarm, like etcdctl alarm disarm. The cluster accepts writes again if it "
-        + "is below its quota.",
+      "Clears the NOSPACE alarm, like etcdctl alarm disarm. The alarm returns unless compaction "
+        + "and `defragment` have freed space.",
       [ofGroup]),
     .init(
       "destroy", formerly: ["loseForever"],
@@ -189,7 +189,7 @@ extension ScenarioSchema {
     .init(
       "forceNewCluster",
       "Restarts one member as a single-member cluster with its existing data, like etcd "
-        + "--force-new-cluster. It cannot be used in a federation.",
+        + "--force-new-cluster. It fails on a learner, and cannot be used in a federation.",
       [
         Key.manual("target", oneMember, required: true, "The member that forms the new cluster."),
         ofGroup, takes,

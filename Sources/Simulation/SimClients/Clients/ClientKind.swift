@@ -57,7 +57,8 @@ public enum OperationStage: Sendable {
   case responded
   /// The operation is about to fail with a timeout. By default its member is checked for health.
   case timedOut
-  /// That check is done. By default the operation fails, and otherwise it waits for another timeout.
+  /// That check is done. By default the operation fails, and otherwise it waits for another
+  /// timeout.
   case givingUp
 }
 

@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -76,6 +77,7 @@ extension ClientContext {
   public mutating func redial(_ id: SubchannelID) {
     let (load, now) = (clients[id.client].load, now)
     guard clients[id.client].keepsConnections else { return avoid(id.member, for: id.client) }
+    defer { clients[id.client].updateDisconnection(at: now) }
     if clients[id].isReady {
       if loads[load].plan.hasHealthCheck { avoid(id.member, for: id.client) }
       clients[id.client].shuffleTurn()
@@ -90,9 +92,31 @@ extension ClientContext {
   /// Puts the connection that the dialer has opened into use. Returns the operations that have
   /// been waiting for one, oldest first.
   public mutating func useNewConnection(of id: SubchannelID) -> [OperationID] {
+    measureReconnection(of: id)
+    clients[id.client].disconnectedSince = nil
     clients[id].status = .open
     clients[id.client].shuffleTurn()
     return operationsInFlight(of: id.client).filter { operations[$0].isWaitingForConnection }
+  }
+
+  /// Emits for how long the client has had no connection, and how much of that it has only waited.
+  private func measureReconnection(of id: SubchannelID) {
+    guard let since = clients[id.client].disconnectedSince else { return }
+    emitDisconnection(.total, now - since, of: id.client)
+    let wait = clients[id].dialer.lastWait
+    let reachable = max(engine.runtimes[id.member].upSince, engine.disruptions.lastHeal)
+    let backoff = wait.upperBound - max(wait.lowerBound, reachable, since)
+    guard backoff > Dialer.firstBackoff * 2 else { return }
+    emitDisconnection(.backoff, backoff, of: id.client)
+    engine.trace(
+      .reconnected(load: clients[id.client].load.number, in: engine.cluster(of: id.member)))
+  }
+
+  func emitDisconnection(_ part: DisconnectionPart, _ time: SimDuration, of client: ClientIndex) {
+    let region = loads[clients[client].load].plan.region
+    engine.emit(
+      .sample(
+        .disconnected, engine.plan.labels(region: region, kind: part.rawValue), time.nanoseconds))
   }
 
   // MARK: Closing

@@ -87,8 +87,8 @@ extension ClientContext {
     return true
   }
 
-  /// Returns whether `operation` has timed out on a connection whose member has died. A client without
-  /// `keepAlive` is assumed to detect that with its first timeout.
+  /// Returns whether `operation` has timed out on a connection whose member has died. A client
+  /// without `keepAlive` is assumed to detect that with its first timeout.
   public func findsConnectionDead(_ operation: OperationID) -> Bool {
     let id = operations[operation].subchannel
     guard clients[id.client].keepAlive == nil, !operations[operation].kind.namesService else {

@@ -46,6 +46,8 @@ struct Dialer: Sendable {
   private var backoff: SimDuration = .zero
   private var attemptEnds: SimTime = .zero
   private var lostSYNs: Int = 0
+  /// The latest period in which the dialer would not have noticed the member's return.
+  private(set) var lastWait: Range<SimTime> = SimTime.zero..<SimTime.zero
 
   init(isReady: Bool, backsOff: Bool, jitter: Draws) {
     (state, self.backsOff, self.jitter) = (isReady ? .ready : .idle, backsOff, jitter)
@@ -54,7 +56,7 @@ struct Dialer: Sendable {
   /// Begins to connect at once, unless it is doing so or backing off.
   mutating func start(at now: SimTime) {
     guard state == .ready || state == .idle else { return }
-    nominalBackoff = nil
+    (nominalBackoff, lastWait) = (nil, now..<now)
     backOff(until: now)
   }
 
@@ -74,6 +76,7 @@ struct Dialer: Sendable {
       let doublings = backsOff ? max(0, lostSYNs - Self.linearSYNs) : 0
       keepConnecting(until: now + .seconds(1 << doublings))
     }
+    if let timer, state == .backingOff || answer == .silence { lastWait = now..<timer }
   }
 
   /// Each backoff is 1.6 times the previous one. All but the first have 20% of jitter.

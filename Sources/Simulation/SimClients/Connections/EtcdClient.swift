@@ -46,7 +46,8 @@ public struct Subchannel: Sendable {
   var streamCount: Int = 0
   /// When the client closes the connection unless the member responds, and since when it waits.
   var plannedClose: (time: SimTime, since: SimTime, isPing: Bool)?
-  /// The time at which a watcher last heard from the member; nil on a connection that is never idle.
+  /// The time at which a watcher last heard from the member; nil on a connection that is never
+  /// idle.
   public var lastReceived: SimTime?
 
   /// Whether the client sends new requests on the connection.
@@ -61,6 +62,8 @@ public struct EtcdClient: Sendable {
   /// The time in which it detects a dead connection; nil if its first timeout does that.
   let keepAlive: SimDuration?
   public var endpoints: Endpoints<MemberIndex>
+  /// The time since which none of its connections has been ready; nil while one is.
+  public internal(set) var disconnectedSince: SimTime?
   /// The source of the member at which each new round robin begins.
   private var turns: Draws
   @usableFromInline let firstMember: Int
@@ -104,6 +107,10 @@ public struct EtcdClient: Sendable {
   /// Returns the next endpoint whose connection is ready; nil if none is.
   @inline(__always) mutating func nextReadyEndpoint(at now: SimTime) -> MemberIndex? {
     endpoints.next(at: now) { subchannels[$0.number - firstMember].isReady }
+  }
+
+  mutating func updateDisconnection(at now: SimTime) {
+    disconnectedSince = subchannels.contains(where: \.isReady) ? nil : disconnectedSince ?? now
   }
 
   /// Continues the round robin at a random member, as gRPC does whenever a connection changes its

@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -10,6 +11,7 @@ extension ClientContext {
   public mutating func beginDraining(_ member: MemberIndex) {
     guard engine.members[member].isUp, !engine.runtimes[member].isDraining else { return }
     engine.setDraining(member, true)
+    engine.trace(.draining(member))
     for id in openSubchannels(to: member) {
       notifyClient(of: .goAway(id, generation: clients[id].generation), on: id)
       let acknowledged = now + engine.network.roundTrip(of: clients[id].path.out)
@@ -30,6 +32,9 @@ extension ClientContext {
   /// Ends the member's side of its connections. Only a host that survives tells the clients.
   public mutating func closeConnections(at member: MemberIndex, hostSurvives: Bool) {
     for id in openSubchannels(to: member) {
+      if let since = clients[id.client].disconnectedSince {
+        emitDisconnection(.gracefulStop, now - since, of: id.client)
+      }
       clients[id].status = .halfOpen
       if hostSurvives { notifyClient(of: .closed(id, generation: clients[id].generation), on: id) }
       startPingTimeout(of: id)

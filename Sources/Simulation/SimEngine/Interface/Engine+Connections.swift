@@ -3,7 +3,8 @@ import FedsimSimKernel
 // The connections of etcd's clients. An owner calls `send`, and `hold` if the message cannot leave.
 extension Engine {
   /// Opens a client's connection to `member` over `paths`. One that `isAlwaysReliable` retransmits
-  /// even on a link in `datagram` mode. `actor` gets `onReset` whenever a stall ends the connection.
+  /// even on a link in `datagram` mode. `actor` gets `onReset` whenever a stall ends the
+  /// connection.
   public mutating func openConnection(
     over paths: RoundTripPath, to member: MemberIndex, isAlwaysReliable: Bool,
     onReset: some EventPayload, for actor: ActorID

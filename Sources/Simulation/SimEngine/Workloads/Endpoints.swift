@@ -56,8 +56,8 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
   /// Passes over `count` turns.
   @inlinable public mutating func skip(_ count: Int) { turn = (turn + count) % members.count }
 
-  /// Returns the member for another attempt after `member` has failed: one farther away or, in turn,
-  /// the next. Returns nil if all others are avoided or not ready.
+  /// Returns the member for another attempt after `member` has failed: one farther away or, in
+  /// turn, the next. Returns nil if all others are avoided or not ready.
   @inlinable public func next(
     after member: Member, at now: SimTime, where isReady: (Member) -> Bool = { _ in true }
   ) -> Member? {

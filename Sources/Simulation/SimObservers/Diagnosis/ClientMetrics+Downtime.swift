@@ -64,6 +64,7 @@ extension ClientContext {
     if let stage = stageOfConnection(from: request.client, to: entry) { return stage }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
       if hasAlternative { return .clientTimeout }
+      if engine.runtimes[entry].isDraining, engine.isRunning(entry) { return .gracefulStop }
       if engine.runtimes[entry].startsAt != nil { return .startUp }
       let peers = engine.groups[engine.cluster(of: entry)].members
       let isPinned = clients[load.client].endpoints.members.count < peers.count

@@ -113,14 +113,14 @@ struct FailureDiagnosis: Sendable {
     let needsLeader = !request.kind.isSerializableRead && !request.kind.namesService
     let met = troubles[route.member].filter {
       $0.until >= request.intended
-        && (needsLeader || [.memberDown, .backendBlocked].contains($0.stage))
+        && (needsLeader || [.memberDown, .gracefulStop, .backendBlocked].contains($0.stage))
     }
     func overlap(_ trouble: Trouble) -> SimDuration {
       min(trouble.until, end) - max(trouble.from, request.intended)
     }
     let longest = met.max { overlap($0) < overlap($1) }?.stage
     if request.isWaitingForConnection {
-      let lastDown = met.last { $0.stage == .memberDown }?.until ?? .zero
+      let lastDown = met.last { [.memberDown, .gracefulStop].contains($0.stage) }?.until ?? .zero
       // The request would have been sent in time if its client had dialed again.
       let reachableSince = max(lastDown, lastCut[route] ?? .zero)
       if reachableSince < end - .seconds(1), longest != .noQuorum { return .clientBackoff }
@@ -171,7 +171,8 @@ struct FailureDiagnosis: Sendable {
 extension ClientContext {
   /// Returns why `member` cannot serve requests, apart from a missing `leader`; nil if it can.
   fileprivate func trouble(of member: MemberIndex, under leader: MemberIndex?) -> DowntimeStage? {
-    guard engine.isRunning(member), !engine.runtimes[member].isDraining else { return .memberDown }
+    guard engine.isRunning(member) else { return .memberDown }
+    if engine.runtimes[member].isDraining { return .gracefulStop }
     if engine.members[member].backendHeldUntil > now { return .backendBlocked }
     return leader.flatMap { stage(of: member, under: $0) }
   }

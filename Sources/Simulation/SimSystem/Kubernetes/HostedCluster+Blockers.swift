@@ -145,6 +145,7 @@ extension HostedCluster {
       default: .etcdElection
       }
     }
+    if areServersBackingOff { return .etcdBackoff }
     if !loads.indices.contains(where: { model.isServerReady(on: $0, at: now) }) {
       return .apiServers
     }

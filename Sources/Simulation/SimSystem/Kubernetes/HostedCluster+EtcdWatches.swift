@@ -16,7 +16,8 @@ extension HostedCluster {
     var member: MemberIndex { stream.member }
   }
 
-  /// The time in which a watch is canceled by a member without a leader and finds another (assumed).
+  /// The time in which a watch is canceled by a member without a leader and finds another
+  /// (assumed).
   private static let timeToFindLeader: SimDuration = .seconds(10)
 
   /// Reopens the watch of `server` if it has ended, and sends the events that it has missed.

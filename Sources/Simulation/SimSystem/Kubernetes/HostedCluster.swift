@@ -30,6 +30,8 @@ struct HostedCluster: Sendable {
   /// The etcd client of each API server.
   let loads: [LoadIndex]
   var watches: [EtcdWatch]
+  /// Whether at the last tick no API server had a connection to etcd, although one could have had.
+  private(set) var areServersBackingOff: Bool = false
   /// The processes that each fault in force has hit, by the fault's index. Never iterated.
   var victims: [Int: [ProcessID]] = [:]
   /// The number of active faults that keep each pod crashed. Never iterated.
@@ -298,6 +300,12 @@ struct HostedCluster: Sendable {
       if !model.isServerRunning(on: server, at: now) { context.restart(load.client) }
       updateWatch(of: server, &context)
     }
+    let running = loads.indices.filter { model.isServerRunning(on: $0, at: now) }.map {
+      loads[$0].client
+    }
+    areServersBackingOff =
+      running.allSatisfy { context.clients[$0].disconnectedSince != nil }
+      && running.contains { context.isBackingOff($0) }
     let leaderless = watches.map {
       context.engine.isRunning($0.member) && context.engine.members[$0.member].knownLeader == .none
     }

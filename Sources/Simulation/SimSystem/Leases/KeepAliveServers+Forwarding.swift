@@ -83,8 +83,8 @@ extension KeepAliveServers {
     enter(.pausing, id, until: context.now + Self.retryPause, &context.engine)
   }
 
-  /// Returns when a message arrives; nil if it is lost. A leader whose lessor has not taken over yet
-  /// forwards to itself.
+  /// Returns when a message arrives; nil if it is lost. A leader whose lessor has not taken over
+  /// yet forwards to itself.
   private func transmit(from source: MemberIndex, to target: MemberIndex, _ engine: inout Engine)
     -> SimTime?
   {

@@ -254,12 +254,17 @@ struct LeaseClients: ClientKind {
   /// Returns what keeps the keepalives of a holder from being answered now.
   private func obstacle(of index: Int, _ context: ClientContext) -> RenewalObstacle {
     let holder = holders[index]
+    let cluster = context.loads[holder.load].cluster
+    if context.engine.groups[cluster].reachableLeader == nil,
+      context.engine.obstacleToElection(in: cluster) == .noQuorum
+    {
+      return .noQuorum
+    }
     guard let stream = holder.stream else {
       return context.isBackingOff(holder.client) ? .clientBackoff : .noConnection
     }
-    if context.hasBrokenConnection(stream.subchannel) || !context.engine.isRunning(stream.member) {
-      return .silentMember
-    }
+    guard context.engine.isRunning(stream.member) else { return .silentMember }
+    if context.hasBrokenConnection(stream.subchannel) { return .clientCutOff }
     let hasLeader = context.engine.members[stream.member].knownLeader != .none
     return servers.obstacle(of: .init(holder: index, number: holder.streamNumber), context.engine)
       ?? (hasLeader ? .slowResponse : .noLeader)
@@ -277,7 +282,7 @@ struct LeaseClients: ClientKind {
     context.count(.leasesLost, of: holders[holder].load, by: 1)
     let labels = context.engine.plan.labels(
       region: context.loads[holders[holder].load].plan.region,
-      kind: holders[holder].mainObstacle.rawValue)
+      kind: holders[holder].causeOfLoss(at: context.now).rawValue)
     context.engine.emit(.count(.leasesLostBy, labels, 1))
     holders[holder].stage = .idle
     holders[holder].generation += 1

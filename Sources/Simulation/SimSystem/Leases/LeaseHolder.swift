@@ -35,10 +35,12 @@ struct LeaseHolder: Sendable {
   /// Whether the current stream has carried no keepalive yet.
   var isStreamNew: Bool = true
 
-  /// The obstacle that has lasted longest.
-  var mainObstacle: RenewalObstacle {
+  /// Returns the obstacle that has lasted longest.
+  func causeOfLoss(at now: SimTime) -> RenewalObstacle {
+    guard obstacles.contains(where: { $0 != .slowResponse }) else {
+      return now < deadline && obstacles.count == 1 ? .unseenRenewals : .slowResponse
+    }
     func rounds(_ obstacle: RenewalObstacle) -> Int { obstacles.count { $0 == obstacle } }
-    guard !obstacles.isEmpty else { return .slowResponse }
     return RenewalObstacle.allCases.max { rounds($0) < rounds($1) } ?? .slowResponse
   }
 

@@ -3,6 +3,7 @@ import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimClients
 import FedsimSimEngine
 import FedsimSimFederation
@@ -52,6 +53,13 @@ extension OperatorStep {
     let alarms = engine.members[leader].store.alarms
     if alarms.isEmpty || stage == 1 && engine.members[leader].appliedIndex > disarmedAfter {
       return succeed(&engine)
+    }
+    let isFull = engine.groups[cluster].members.contains {
+      engine.members[$0].isUp
+        && engine.members[$0].store.backendSize > engine.groups[cluster].plan.quota / 10 * 9
+    }
+    if stage == 0, isFull {
+      engine.emit(.count(.disarmedWhileFull, engine.plan.labels(cluster: cluster), 1))
     }
     disarmedAfter = engine.members[leader].node.lastIndex
     for alarm in alarms {

@@ -68,7 +68,8 @@ struct WatchClient: Sendable {
   init(_ number: Int, of index: LoadIndex, _ context: inout ClientContext) {
     key = context.loads[index].nextKey(in: context.engine.keys)
     client = context.makeClient(number, of: index)
-    // A new client watches on the first connection that is ready, which is one to the nearest region.
+    // A new client watches on the first connection that is ready, which is one to the nearest
+    // region.
     let regions = context.clients[client].endpoints.members.map { context.engine.region(of: $0) }
     context.clients[client].endpoints.skip(number % regions.prefix { $0 == regions[0] }.count)
     let (load, seed) = (context.loads[index], context.engine.seed)

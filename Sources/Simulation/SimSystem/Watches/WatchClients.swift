@@ -244,7 +244,9 @@ struct WatchClients: ClientKind {
     let events = clients[client].attempt.fragments
     clients[client].attempt.fragments = []
     if let last = events.last { clients[client].nextRevision = last.revision.next }
-    pass(.received(events, from: member, sent: sent), to: client, &context)
+    // The wait in the client's buffer counts with that in the member's queue, and not as travel.
+    let buffered = max(.zero, clients[client].busyUntil - context.now)
+    pass(.received(events, from: member, sent: sent + buffered), to: client, &context)
     let work = context.loads[clients[client].load].plan.shape.processing * Int64(events.count)
     clients[client].busyUntil = max(clients[client].busyUntil, context.now) + work
   }

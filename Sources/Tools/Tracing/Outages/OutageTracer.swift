@@ -79,6 +79,16 @@ final class OutageTracer {
       }
     case .system(.retransmitted(let regions, let cluster)) where isShown(cluster):
       recordRetransmission(between: regions)
+    case .system(.draining(let member)) where isShown(run.engine.cluster(of: member)):
+      let name = run.label(of: member)
+      log.add(
+        .etcd, .gracefulStop, key: name, at: now,
+        "\(name) takes no new requests, and waits for its streams")
+    case .system(.reconnected(let load, let cluster)) where isShown(cluster):
+      let noun = plan.loads[load].apiServerZone == nil ? "client" : "API server"
+      log.add(.etcd, .reconnection, key: noun, at: now) {
+        "\($0.counting("\(noun) connects", "\(noun)s connect")) again after gRPC's backoff"
+      }
     case .system(let event):
       recordControlPlane(event)
       recordFederation(event)
@@ -198,6 +208,7 @@ final class OutageTracer {
     where isShown(cluster) && blocker != blockers[cluster]:
       let texts: [Blocker?: String] = [
         .apiServers: "the control plane waits for a ready API server",
+        .etcdBackoff: "the API servers back off before they dial etcd again",
         .manager: "the control plane waits for a controller manager",
         .scheduler: "the control plane waits for a scheduler",
         .slowDisk: "a slow disk stalls the control plane", nil: "the control plane works again",

@@ -1,0 +1,78 @@
+import FedsimResults
+import FedsimStatistics
+import FedsimText
+
+// The causes that lie in the connections and leases of etcd's clients, and in operators' steps.
+extension Outcome {
+  private func longest(_ part: DisconnectionPart, in region: String? = nil) -> Int64 {
+    let clients = region.map { Labels(.region, $0) } ?? .none
+    return histogram(.disconnected, filter: clients.with(kind: part.rawValue)).max
+  }
+
+  /// Returns the cause of a delay of `time`, if clients in `region` had no connection for half of
+  /// it.
+  func missingConnection(in region: String?, explaining time: Int64) -> RootCause? {
+    guard longest(.total, in: region) > time / 2 else { return nil }
+    return RootCause(.stage(.unreachable), "clients without a connection to a member", nil)
+  }
+
+  /// A sentence on why clients had no connection although their member ran; empty if none did.
+  var lateConnections: [String] {
+    let (stop, backoff) = (longest(.gracefulStop), longest(.backoff))
+    var clauses: [String] = []
+    if stop >= 1_000_000_000 {
+      clauses.append("open streams delay a member's stop by \(PlainNumber.duration(stop))")
+    }
+    if backoff > 0 {
+      let clients = hasData(.nodesTotal) ? "API servers" : "clients"
+      clauses.append(
+        "\(clients) reconnect up to \(PlainNumber.duration(backoff)) late under gRPC's backoff")
+    }
+    guard !clauses.isEmpty else { return [] }
+    let isPinned = stop > 0 && settings[.etcdServers] == "local"
+    let key = isPinned ? " (`\(Setting.etcdServers.rawValue)` is local)" : ""
+    return [clauses.joined(separator: ", and ").capitalizedFirst + key + "."]
+  }
+
+  /// A sentence on a NOSPACE alarm that was disarmed without freeing space, and has returned.
+  var returningAlarm: [String] {
+    let hasReturned = runs.contains { run in
+      run.wholeRunRecords(.disarmedWhileFull).contains { disarmed in
+        run.wholeRunRecords(.alarms).contains { $0.labels == disarmed.labels && $0.scalar > 1 }
+      }
+    }
+    guard hasReturned else { return [] }
+    return [
+      "The NOSPACE alarm returns, because `disarmAlarm` frees no space. First compact "
+        + "(`groups.compactEvery`) and `defragment` every member."
+    ]
+  }
+
+  /// The cause of most lost leases. Results before 0.8 have not recorded one.
+  var causeOfLostLeases: RootCause {
+    let counts = RenewalObstacle.allCases.map {
+      (obstacle: $0, count: total(.leasesLostBy, filter: Labels(.kind, $0.rawValue)))
+    }
+    let main = counts.filter { $0.count > 0 }.max { $0.count < $1.count }?.obstacle
+    return RootCause(.setting(.leaseTTL), (main ?? .slowResponse).text, .leaseTTL)
+  }
+}
+
+extension RenewalObstacle {
+  fileprivate var text: String {
+    switch self {
+    case .noConnection: "holders that cannot connect to a member within the TTL"
+    case .clientBackoff: "gRPC's backoff before their holders connect again"
+    case .silentMember: "keepalive streams that stay with an unresponsive member"
+    case .silentLeader: "renewals that wait for an unresponsive leader and block later keepalives"
+    case .clientCutOff: "a partition between the holders and their member"
+    case .noQuorum: "the loss of etcd's quorum"
+    case .unseenRenewals: "a leader that has not seen their renewals"
+    case .noLeader: "keepalives at a member that has no leader"
+    case .backendBlocked: "keepalives that wait for a member's defragmentation or snapshot"
+    case .leadershipCheck: "a stalled leader that must confirm its leadership before each renewal"
+    case .applyBacklog: "renewals that wait until the leader has applied its backlog"
+    case .slowResponse: "keepalives that do not get through within the TTL"
+    }
+  }
+}
