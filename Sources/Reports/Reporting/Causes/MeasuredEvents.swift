@@ -57,7 +57,7 @@ struct MeasuredEvents {
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
-    if row == .leasesLost { return Reason(outcome.causeOfLostLeases, in: outcome) }
+    if row == .leasesLost { return outcome.reasonForLostLeases }
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
@@ -105,7 +105,10 @@ struct MeasuredEvents {
       return nil
     }
     let region = figure.filter[.to] ?? figure.filter[.region]
-    if isWatch, let cause = outcome.missingConnection(in: region, explaining: time) { return cause }
+    let longest = max(time, card[.watchLongest]?.value ?? 0)
+    if isWatch, let cause = outcome.missingConnection(in: region, explaining: longest) {
+      return cause
+    }
     // A catch-up begins when the partition ends.
     let stages: [DowntimeStage] = isWatch ? [.memberCutOff, .reconnecting] : [.reconnecting]
     let scope = CauseScope(phases: [.fault, .after])

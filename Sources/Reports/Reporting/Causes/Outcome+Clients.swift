@@ -21,7 +21,7 @@ extension Outcome {
     let (stop, backoff) = (longest(.gracefulStop), longest(.backoff))
     var clauses: [String] = []
     if stop >= 1_000_000_000 {
-      clauses.append("open streams delay a member's stop by \(PlainNumber.duration(stop))")
+      clauses.append("open streams delay etcd's shutdown by \(PlainNumber.duration(stop))")
     }
     if backoff > 0 {
       let clients = hasData(.nodesTotal) ? "API servers" : "clients"
@@ -48,18 +48,25 @@ extension Outcome {
     ]
   }
 
-  /// The cause of most lost leases. Results before 0.8 have not recorded one.
-  var causeOfLostLeases: RootCause {
-    let counts = RenewalObstacle.allCases.map {
-      (obstacle: $0, count: total(.leasesLostBy, filter: Labels(.kind, $0.rawValue)))
+  /// The main cause of the lost leases, and a second one that accounts for a third of them. Results
+  /// before 0.8 have recorded none.
+  var reasonForLostLeases: Reason {
+    func count(_ obstacle: RenewalObstacle) -> Int64 {
+      total(.leasesLostBy, filter: Labels(.kind, obstacle.rawValue))
     }
-    let main = counts.filter { $0.count > 0 }.max { $0.count < $1.count }?.obstacle
-    return RootCause(.setting(.leaseTTL), (main ?? .slowResponse).text, .leaseTTL)
+    let all = total(.leasesLostBy)
+    let ranked = RenewalObstacle.allCases.filter { count($0) > 0 }.sorted { count($0) > count($1) }
+    let second = ranked.dropFirst().prefix(1).filter { count($0) >= all / 3 }
+    let named = [ranked.first ?? .slowResponse] + second
+    let explained = named.reduce(0) { $0 &+ count($1) }
+    let degree = explained >= all - all / 10 ? "" : explained > all / 2 ? "mainly " : "partly "
+    let text = named.map { $0.text(in: self) }.joined(separator: ", and of ")
+    return Reason(RootCause(.setting(.leaseTTL), text, .leaseTTL), in: self, degree: degree)
   }
 }
 
 extension RenewalObstacle {
-  fileprivate var text: String {
+  fileprivate func text(in outcome: Outcome) -> String {
     switch self {
     case .noConnection: "holders that cannot connect to a member within the TTL"
     case .clientBackoff: "gRPC's backoff before their holders connect again"
@@ -69,7 +76,8 @@ extension RenewalObstacle {
     case .noQuorum: "the loss of etcd's quorum"
     case .unseenRenewals: "a leader that has not seen their renewals"
     case .noLeader: "keepalives at a member that has no leader"
-    case .backendBlocked: "keepalives that wait for a member's defragmentation or snapshot"
+    case .backendBlocked where outcome.settings[.stepTime] == nil: "a member loading its database"
+    case .backendBlocked: "keepalives that wait for a defragmentation"
     case .leadershipCheck: "a stalled leader that must confirm its leadership before each renewal"
     case .applyBacklog: "renewals that wait until the leader has applied its backlog"
     case .slowResponse: "keepalives that do not get through within the TTL"

@@ -87,7 +87,7 @@ struct StageCauses {
     case .clientRetransmission:
       RootCause(.stage(stage), "clients that wait for TCP's next retransmission", nil)
     case .gracefulStop:
-      RootCause(.stage(stage), "a stopping member that waits for its open streams", .clientMembers)
+      RootCause(.stage(stage), "a stopping member that waits for its open streams", nil)
     case .clientBackoff:
       RootCause(.stage(stage), "gRPC's backoff before the clients connect again", nil)
     case .clientTimeout

@@ -23,7 +23,7 @@ package enum StepKind: String, Sendable {
   case change, judge, discover, unchanged, stale, lookup, cached, failure
 
   // An outage's events in etcd and Kubernetes.
-  case retransmission, gracefulStop, reconnection
+  case retransmission, gracefulStop, reconnection, leasesLost, alarm
   case leader, leaderless, noQuorum, cutOff, controlPlane, apiServerExit, notReady, outOfService
   case taintsHeld, podsStopped, podsEvicted, podsReplaced, podsRestarted, nodesAdded, nodesDeleted
   case autoscale, rollout

@@ -136,7 +136,7 @@ extension ClientContext {
       return false
     }
     let isRepeatable = isReading(id) || operations[id].isRepeatableWrite
-    if failure == .notProposed {
+    if failure == .notProposed || failure == .leaderChanged {
       retry(id)
     } else if failure.isUnavailable, isRepeatable {
       schedule(RequestEvent.retry(id), for: load, at: now + Self.retryPause)

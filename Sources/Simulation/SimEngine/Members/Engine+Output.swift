@@ -79,7 +79,10 @@ extension Engine {
   /// Updates the NOSPACE state of the cluster of `member`, which is the first to apply a change.
   @inline(never) private mutating func recordAlarms(of member: MemberIndex) {
     let (cluster, isRaised) = (cluster(of: member), !members[member].store.alarms.isEmpty)
-    if isRaised, !groups[cluster].isOutOfSpace { groups[cluster].alarmCount += 1 }
+    if isRaised, !groups[cluster].isOutOfSpace {
+      groups[cluster].alarmCount += 1
+      trace(.alarmRaised(in: cluster))
+    }
     groups[cluster].isOutOfSpace = isRaised
     disruptions.lastAlarmChange = now
   }

@@ -13,6 +13,8 @@ public enum SystemEvent: Sendable {
   case measured(Metric, Labels, Int64)
   /// A connection to a member, between these regions, has begun to send the messages that it held.
   case retransmitted(between: [Int], in: ClusterID)
+  case leaseLost(in: ClusterID)
+  case alarmRaised(in: ClusterID)
   /// A member has begun to stop gracefully.
   case draining(MemberIndex)
   /// A client of this load had no connection, and has opened one after a backoff.

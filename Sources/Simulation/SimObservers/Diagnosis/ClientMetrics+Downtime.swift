@@ -81,7 +81,11 @@ extension ClientContext {
     }
     if needsLeader, let leader, let stage = stage(of: member, under: leader) { return stage }
     if engine.runtimes[member].catchUp != nil { return .catchUp }
-    if engine.members[member].backendHeldUntil > now { return .backendBlocked }
+    // A renewal also waits until the leader has applied its log.
+    let appliers = [member, request.kind == .lease ? leader : nil].compactMap(\.self)
+    if appliers.contains(where: { engine.members[$0].backendHeldUntil > now }) {
+      return .backendBlocked
+    }
     if needsLeader, let leader, request.sent < engine.runtimes[leader].electedAt ?? .zero {
       return .lostRequest
     }

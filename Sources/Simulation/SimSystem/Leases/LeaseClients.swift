@@ -284,6 +284,7 @@ struct LeaseClients: ClientKind {
       region: context.loads[holders[holder].load].plan.region,
       kind: holders[holder].causeOfLoss(at: context.now).rawValue)
     context.engine.emit(.count(.leasesLostBy, labels, 1))
+    context.engine.trace(.leaseLost(in: context.loads[holders[holder].load].cluster))
     holders[holder].stage = .idle
     holders[holder].generation += 1
   }

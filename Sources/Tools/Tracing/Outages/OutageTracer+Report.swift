@@ -15,7 +15,7 @@ extension OutageTracer {
   /// The kinds of event whose first line is drawn however long the story is.
   private static let essentialKinds: Set<StepKind> = [
     .noQuorum, .notReady, .podsEvicted, .clusterNotReady, .clusterEvicted, .siteUnhealthy,
-    .primaryLost, .promotion, .splitBrain,
+    .primaryLost, .promotion, .splitBrain, .leasesLost,
   ]
   private static let clientLane: Diagram.Shape = .event(OutageLog.Layer.clients.rawValue)
 
@@ -34,7 +34,7 @@ extension OutageTracer {
 
   func report(_ story: SystemStory) -> TraceReport {
     let harms = story.account.harms.filter { end(of: $0, story) > start }
-    let last = harms.map { end(of: $0, story) }.max() ?? story.end
+    let last = max(harms.map { end(of: $0, story) }.max() ?? story.end, firstLostLease ?? start)
     let failures = notableFailures(of: harms)
     let regions = Set(failures.map { plan.regions[plan.loads[$0.load].region].name })
     let events = log.steps(in: start...last, essential: Self.essentialKinds) {

@@ -28,6 +28,8 @@ final class OutageTracer {
   /// The start of the latest rollout of a bad version before the outage, with its name.
   private(set) var badRollout: (time: SimTime, name: String)?
   private(set) var hasHubBeenDown: Bool = false
+  /// When the first holder lost its lease, which can be after the downtime.
+  private(set) var firstLostLease: SimTime?
   private(set) var hasUnhealthySite: Bool = false
   let plan: Plan
   let query: TraceQuery
@@ -89,6 +91,14 @@ final class OutageTracer {
       log.add(.etcd, .reconnection, key: noun, at: now) {
         "\($0.counting("\(noun) connects", "\(noun)s connect")) again after gRPC's backoff"
       }
+    case .system(.leaseLost(let cluster)) where isShown(cluster):
+      if now >= start { firstLostLease = firstLostLease ?? now }
+      log.add(.etcd, .leasesLost, key: "", at: now) {
+        $0.counting("holder loses its lease", "holders lose their leases")
+      }
+    case .system(.alarmRaised(let cluster)) where isShown(cluster):
+      log.add(
+        .etcd, .alarm, key: "\(cluster)", at: now, "etcd\(place(cluster)) raises the NOSPACE alarm")
     case .system(let event):
       recordControlPlane(event)
       recordFederation(event)
