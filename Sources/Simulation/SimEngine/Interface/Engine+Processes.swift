@@ -133,17 +133,12 @@ extension Engine {
     updateReachableLeader(of: cluster(of: member))
     for event in runtimes[member].deferred {
       agenda.schedule(
-        event, at: now, isProposal(event) ? .client : .message, actor: ActorID(member))
+        event, at: now, packets.isProposal(event) ? .client : .message, actor: ActorID(member))
     }
     for event in runtimes[member].deferredWrites {
       schedule(wrapped: event, at: now, .client, actor: ActorID(member))
     }
     (runtimes[member].deferred, runtimes[member].deferredWrites) = ([], [])
-  }
-
-  private func isProposal(_ event: QueuedEvent) -> Bool {
-    guard case .member(_, let event) = event, let slot = event.packetSlot else { return false }
-    return packets[slot].header.forwardedRequests > 0
   }
 
   /// Makes the stopped members `founders` a new cluster that replaces `cluster`. They start from

@@ -87,6 +87,12 @@ struct PacketPool: Sendable {
     return slot
   }
 
+  /// Returns whether `event` delivers proposals that a follower has forwarded.
+  func isProposal(_ event: QueuedEvent) -> Bool {
+    guard case .member(_, let event) = event, let slot = event.packetSlot else { return false }
+    return self[slot].header.forwardedRequests > 0
+  }
+
   @inline(__always) mutating func free(_ slot: UInt32) {
     packets[Int(slot)].unload()
     freeSlots.append(slot)
