@@ -11,7 +11,17 @@ package struct Downtime: Sendable {
   }
 }
 
+extension Outcome {
+  /// The metric by which reports judge the downtime of etcd's clients.
+  package var requestDowntime: Metric { hasData(.kindDowntime) ? .kindDowntime : .unserved }
+}
+
 extension SeedResult {
+  /// The same as `Outcome.requestDowntime`. Results before 0.8 tell only reads from writes.
+  package var requestDowntime: Metric {
+    records(of: .kindDowntime).isEmpty ? .unserved : .kindDowntime
+  }
+
   /// Returns, in ascending order, the periods in which any clients that match `filter` are down. If
   /// `filter` names no region, that must be so in all regions at once.
   package func downPeriods(of metric: Metric, _ filter: Labels) -> [ExpectRule.Window] {

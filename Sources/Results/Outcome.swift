@@ -52,6 +52,8 @@ public struct Outcome: Sendable {
   @Indirect package var machines: MachineInventory?
   /// The version of fedsim that saved the outcome; empty if it was not read from a file.
   public var savedBy = ToolVersion()
+  /// The period to which `limited(to:lasting:)` has reduced the outcome; nil for a whole one.
+  package internal(set) var focus: FaultPeriod?
 
   public struct ClusterSummary: Equatable, Sendable {
     public var name: String

@@ -32,6 +32,8 @@ public struct SeedResult: Sendable {
   /// The stretches from a fault until service was as before, in order; one that lasted to the end
   /// of the run ends there.
   public var disturbances: [ExpectRule.Window] = []
+  /// The measurements of each fault's period; empty in results before 0.8.
+  package var periods: [PeriodResult] = []
   /// When clients were down; empty in results before 0.6.
   package var downtimes: [Downtime] = []
   /// The measurements that the end of the run has cut short, so that they are lower bounds. A

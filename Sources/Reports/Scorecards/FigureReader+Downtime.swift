@@ -14,22 +14,14 @@ extension FigureReader {
     return figure
   }
 
-  /// Returns the longest downtime of etcd's writes, of its reads, or of all requests.
+  /// Returns the downtime of the kind of request that fares worst.
   private func downtimeOfEtcd(hasCalls: Bool) -> ScoreFigure? {
-    // Calls count as reads in this downtime, but have a row of their own.
-    let hasReads =
-      !hasCalls || Metric.readLatencies.contains { $0 != .callLatency && outcome.hasData($0) }
-    let ofWrites = longest(.unserved, Labels([.init(.operation, "write")]))
-    let ofReads = hasReads ? longest(.unserved, Labels([.init(.operation, "read")])) : nil
-    let ofAll = hasCalls ? nil : longest(.unserved)
-    guard var worst = [ofWrites, ofReads, ofAll].reduce(nil, ScoreFigure.worse) else {
-      // Results of the first release have only the longest gap.
-      return outcome.hasData(.unserved) ? nil : longest(.outage)
+    guard outcome.hasData(.kindDowntime) else { return pooledDowntime(hasCalls: hasCalls) }
+    let kinds = RequestClass.allCases.compactMap {
+      longest(.kindDowntime, Labels.none.adding(.operation, $0.rawValue))
     }
-    worst.affectsAllRequests = [ofWrites, ofReads].allSatisfy { figure in
-      let isAsLong = figure?.value ?? 0 > (worst.value ?? 0) / 10 * 9
-      return isAsLong && (figure?.isEverywhere == true || !worst.isEverywhere)
-    }
+    guard var worst = kinds.reduce(nil, ScoreFigure.worse) else { return nil }
+    worst.affectsAllRequests = kinds.count > 1 && kinds.allSatisfy(worst.isMatched)
     return worst
   }
 
@@ -64,6 +56,23 @@ extension FigureReader {
     }
     card[.regionsDown] = count(metric, .none)
     card[.regionsNotRecovered] = count(.unrecovered, Labels.none.with(kind: metric.rawValue))
+  }
+}
+
+extension ScoreFigure {
+  /// Returns whether the downtime `other` is nearly as long and as widespread as this one.
+  func isMatched(by other: ScoreFigure?) -> Bool {
+    other?.value ?? 0 > (value ?? 0) / 10 * 9 && (other?.isEverywhere == true || !isEverywhere)
+  }
+
+  /// Returns the noun for the requests whose downtime this is.
+  package func failingRequest(in outcome: Outcome) -> String {
+    guard metric != .apiDowntime else { return "API write" }
+    guard !affectsAllRequests, let kind = filter[.operation].flatMap(ScoreQuantity.init) else {
+      return "request"
+    }
+    let isOneOfTwo = kind == .read && metric == .kindDowntime && outcome.hasData(.staleReadLatency)
+    return isOneOfTwo ? "linearizable read" : kind.noun
   }
 }
 

@@ -3,33 +3,29 @@ import FedsimStatistics
 
 // The rows of replication, stale reads, lost data and traffic.
 extension FigureReader {
-  /// The nanoseconds without a leader from which a cluster counts as down. An election is shorter.
-  private static let leastDowntime: Int64 = 5_000_000_000
-
-  /// The regions whose own cluster was down in some run, each with its longest downtime.
-  var downRegions: [(name: String, downtime: Int64)] {
-    outcome.runs.flatMap { $0.records(of: .leaderless) }.compactMap { record in
-      guard let time = record.value.scalar, time >= Self.leastDowntime else { return nil }
-      return record.labels[.cluster].flatMap(onlyRegion).map { ($0, time) }
-    }
+  /// The regions whose own cluster was down or cut off.
+  private var struckRegions: [String] {
+    let down = outcome.labelValues(.cluster, of: .clusterDown).compactMap(onlyRegion)
+    let struck = Set(down + leaderlessRegions.map(\.name) + isolatedRegions)
+    return outcome.regions.filter(struck.contains)
   }
 
   /// The regions whose own cluster a partition cuts off from all others.
   private var isolatedRegions: [String] {
-    let isolated = Set(outcome.faults.flatMap(\.isolatedMembers))
+    let isolated = Set(outcome.faultsInFocus.flatMap(\.isolatedMembers))
     guard !isolated.isEmpty else { return [] }
     return outcome.clusters.filter { isolated.isSuperset(of: $0.members) }.map(\.name)
       .compactMap(onlyRegion)
   }
 
   /// Returns the region of all members of `cluster`; nil if it is stretched.
-  private func onlyRegion(ofCluster cluster: String) -> String? {
+  func onlyRegion(ofCluster cluster: String) -> String? {
     let members = outcome.runs.first?.records(of: .led).filter { $0.labels[.cluster] == cluster }
     return members?.count == 1 ? members?.first?.labels[.region] : nil
   }
 
-  func readReplication(into card: inout Scorecard) {
-    readLongestLag(into: &card)
+  func readReplication(_ periods: [FigureReader], into card: inout Scorecard) {
+    readLongestLag(periods, into: &card)
     card[.drift] = longest(.drift)
     guard region == nil else { return }
     card[.lostWrites] = total(.lostWrites) ?? total(.changesLost)
@@ -38,36 +34,68 @@ extension FigureReader {
     card[.dataLoss] = dataLoss
     card[.traffic] = traffic
     guard !isKubernetes else { return }
-    for period in isDisturbed ? RunPhase.allCases : [.normal] {
-      let row = ScoreRow.of(.staleReads, period)
-      guard let figure = staleReads(in: period) else { continue }
-      card[row] = figure
-      card.setFiguresByPlace([figure], of: row)
-      if !row.isNormal {
-        card.changes.append(PeriodChange(row, from: card[.staleReads], to: figure))
-      }
+    card[.staleReads] = staleReads(in: .normal)
+    card.setFiguresByPlace([card[.staleReads]].compactMap(\.self), of: .staleReads)
+    for phase in [RunPhase.fault, .after] {
+      let (row, figures) = (
+        ScoreRow.of(.staleReads, phase), periods.compactMap { $0.staleReads(in: phase) }
+      )
+      card.setFiguresByPlace(figures, of: row)
+      card.changes += figures.map { PeriodChange(row, from: card[.staleReads], to: $0) }
+      card.takeWorstPeriod(among: figures, of: row)
     }
   }
 
   /// Reads the longest lag, and that between the clusters which a fault has spared.
-  private func readLongestLag(into card: inout Scorecard) {
-    card[.lagLongest] = longest(.syncLag, by: .to, usualAge: usualAge(card[.lagTail]))
+  private func readLongestLag(_ periods: [FigureReader], into card: inout Scorecard) {
+    let age = usualAge(card[.lagTail])
+    card[.lagLongest] = longest(.syncLag, by: .to, usualAge: age)
     guard let longest = card[.lagLongest], isDisturbed else { return }
-    let down = downRegions
-    let struck = Set(down.map(\.name) + isolatedRegions)
-    card.struckRegions = outcome.regions.filter(struck.contains)
-    card[.lagAmongOthers] = longestLag(without: card.struckRegions)
-    // A cluster that is down has no readers, and the changes that it owes are in no other's way.
-    let waiting = down.filter { card[.lagAmongOthers] != nil || $0.name == longest.filter[.to] }
-    let downtime = waiting.map(\.downtime).max() ?? 0
-    guard downtime > 0 else { return }
-    // Catching up afterward is a harm only if it clearly adds to that time.
-    card[.lagLongest]?.excused = min(
-      downtime &+ ScoreRow.lagLongest.margin(at: downtime), longest.value ?? 0)
+    card.takeWorstPeriod(
+      among: periods.compactMap { $0.longestLagAmongOthers() }, of: .lagAmongOthers)
+    let worst = periods.first { $0.outcome.focus == card[.lagAmongOthers]?.period }
+    card.struckRegions = (worst ?? self).struckRegions
+    guard !card.periods.isEmpty else { return excusePooledLag(in: &card) }
+    let byRegion = periods.map { $0.longestLags() }
+    if let same = byRegion.joined().first(where: {
+      $0.value == longest.value && $0.filter == longest.filter
+    }) {
+      card[.lagLongest]?.excused = same.excused
+      card[.lagLongest]?.period = same.period
+    }
+    let least = max(1_000_000_000, age)
+    let figures = byRegion.compactMap { all in
+      let harmful = all.filter { $0.unexcused >= least }
+      return Self.worst(
+        of: harmful.isEmpty ? all : harmful,
+        among: region == nil ? outcome.labelValues(.to, of: .syncLag).count : 1, by: .to)
+    }
+    card.setFiguresByPeriod(figures, of: .lagLongest)
   }
 
-  /// Returns the longest lag of the changes that neither come from nor go to the `struck` regions.
-  private func longestLag(without struck: [String]) -> ScoreFigure? {
+  /// Returns the longest lag to each region in this reader's period. The time that a change has
+  /// waited for a cluster that was down is excused, because nobody could have read it there.
+  private func longestLags() -> [ScoreFigure] {
+    (region.map { [$0] } ?? outcome.regions).compactMap { target in
+      let filter = Labels.none.adding(.to, target)
+      func longest(besides metric: Metric) -> ScoreFigure? {
+        computed(.syncLag, filter) { run in
+          [.syncLag, metric].flatMap { run.records($0, filter: filter, window: nil) }.compactMap(
+            \.value.histogram?.max
+          ).max()
+        }
+      }
+      guard var figure = longest(besides: .lagWithOutage) else { return nil }
+      figure.statistic = .max
+      figure.markUnrecovered { outcome.runs[$0].hasStalledChanges(.syncLag, filter) == true }
+      figure.excuse((figure.value ?? 0) &- (longest(besides: .lagBeyondOutage)?.value ?? 0))
+      return figure
+    }
+  }
+
+  /// Returns the longest lag of the changes that neither come from nor go to the `struckRegions`.
+  private func longestLagAmongOthers() -> ScoreFigure? {
+    let struck = struckRegions
     guard !struck.isEmpty, region == nil else { return nil }
     func spared(_ records: [MetricRecord]) -> [MetricRecord] {
       records.filter { $0.window == nil && !$0.labels.joins(anyOf: struck) }
@@ -123,5 +151,15 @@ extension FigureReader {
     unknown.metric = .dataLoss
     unknown.bySeed = outcome.runs.map { $0.number(.dataLoss) }
     return unknown
+  }
+}
+
+extension ScoreFigure {
+  var unexcused: Int64 { (value ?? 0) &- excused }
+
+  /// Excuses the `downtime` of a cluster. Catching up is a harm only if it clearly adds to that.
+  mutating func excuse(_ downtime: Int64) {
+    guard downtime > 0 else { return }
+    excused = min(downtime &+ ScoreRow.lagLongest.margin(at: downtime), value ?? 0)
   }
 }

@@ -34,12 +34,15 @@ extension FigureReader {
     }
   }
 
-  func readLatencies(into card: inout Scorecard) {
+  func readLatencies(_ periods: [FigureReader], into card: inout Scorecard) {
     for quantity in ScoreQuantity.allCases where quantity != .staleReads {
-      PeriodReader(quantity, self)?.read(into: &card)
+      PeriodReader(quantity, self)?.read(periods, into: &card)
     }
     guard !isKubernetes else { return }
-    card[.watchLongest] = longest(.watchDelay, by: .to, usualAge: usualAge(card[.watchMedian]))
+    let age = usualAge(card[.watchMedian])
+    card[.watchLongest] = longest(.watchDelay, by: .to, usualAge: age)
+    card.setFiguresByPeriod(
+      periods.compactMap { $0.longest(.watchDelay, by: .to, usualAge: age) }, of: .watchLongest)
   }
 
   /// The longest catch-up of a member, which is a lower bound if the member is still behind.
@@ -53,7 +56,7 @@ extension FigureReader {
     }
   }
 
-  func readFailures(into card: inout Scorecard) {
+  func readFailures(_ periods: [FigureReader], into card: inout Scorecard) {
     card[.callsFailed] = worstRegion(of: .callsOffered) { filter in
       computed(.callsFailed, filter) { run in
         let failed = run.number(.callsFailed, filter) ?? 0
@@ -74,8 +77,10 @@ extension FigureReader {
       : withoutLostClusters(.deployPartlyBlocked, parts: .deployPartlyBlockedBy)
     guard !isKubernetes else {
       card[.apiDowntime] = downtime(in: .apiDowntime, beside: card)
-      card[.requestsFailedInFault] = failedShare(
-        .apiFailed, of: .apiCommands, in: .fault, without: lost)
+      let shares = periods.compactMap {
+        $0.failedShare(.apiFailed, of: .apiCommands, in: .fault, without: lost)
+      }
+      card.takeWorstPeriod(among: shares, of: .requestsFailedInFault)
       card[.requestsFailed] = failedShare(.apiFailed, of: .apiCommands, in: nil, without: lost)
       return
     }
@@ -93,8 +98,10 @@ extension FigureReader {
     guard card[.requestsFailed] != nil else { return }
     card[.requestsPending] = failedShare(.operationsPending, of: .operationsOffered, in: nil)
     if card[.callsFailed] == nil {
-      card[.requestsFailedInFault] = failedShare(
-        .operationsFailed, of: .operationsOffered, in: .fault)
+      let shares = periods.compactMap {
+        $0.failedShare(.operationsFailed, of: .operationsOffered, in: .fault)
+      }
+      card.takeWorstPeriod(among: shares, of: .requestsFailedInFault)
     }
     card[.apiDowntime] = downtime(in: .apiDowntime, beside: card)
   }

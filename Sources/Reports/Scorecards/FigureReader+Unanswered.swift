@@ -17,6 +17,7 @@ extension FigureReader {
     guard let first = down.first else { return nil }
     var figure = ScoreFigure(value: nil, metric: metric)
     (figure.statistic, figure.phase, figure.isUnanswered) = (statistic, phase, true)
+    figure.period = outcome.focus
     figure.filter = Labels(filter.pairs + first.pairs.filter { $0.name == .region })
     let regions = Set(placesOfDowntime(for: metric).map { $0[.region] })
     guard regions.count > 1 else { return figure }
@@ -57,7 +58,7 @@ extension FigureReader {
     switch metric {
     case .callLatency: (.callDowntime, nil)
     case .apiWrite, .apiRead: (.apiDowntime, nil)
-    default: (.unserved, Metric.writeLatencies.contains(metric) ? "write" : "read")
+    default: (outcome.requestDowntime, metric.operation(in: outcome.requestDowntime))
     }
   }
 
@@ -77,16 +78,22 @@ extension FigureReader {
     guard time > 0 else { return false }
     // Overloaded pods fail many calls, but the others have a latency. The share is in millionths.
     if metric == .callLatency, run.number(.callOutageShare, place) ?? 0 < 900_000 { return false }
-    let stages = run.records(of: downtime == .unserved ? .downtimeStage : .apiDowntimeBy).filter {
+    let stages = run.records(of: downtime.stages ?? .apiDowntimeBy).filter {
       $0.labels.matches(place) && Self.hopelessCauses.contains($0.labels[.kind] ?? "")
     }
     let hopeless =
       metric == .callLatency ? 0 : stages.reduce(0) { $0 + Double($1.value.scalar ?? 0) }
     // Kubernetes has only the downtime of writes, which can fail while reads succeed.
     if metric == .apiRead { time = hopeless }
+    let gaps = run.downPeriods(of: downtime, place)
+    if outcome.focus != nil {
+      let length = Double(run.disturbances.totalLength)
+      time = min(time, gaps.reduce(0) { $0 + Double(run.disturbances.overlap(with: $1)) })
+      guard phase == .fault, length > 0 else { return false }
+      return time * 2 >= length || statistic == .p99 && min(time, hopeless) * 100 >= length
+    }
     // Slow answers that come in bursts leave many short gaps, and those answers have a latency.
-    let gaps = run.downPeriods(of: downtime, place).map { Double($0.to) - Double($0.from) }
-    if let longest = gaps.max() { time = min(time, max(longest, hopeless)) }
+    if let longest = gaps.map(\.length).max() { time = min(time, max(Double(longest), hopeless)) }
     let (length, rest) = run.length(of: phase, in: outcome)
     guard length > 0 else { return false }
     guard phase == .fault else { return (time - rest) * 2 >= length }
@@ -133,38 +140,23 @@ extension FigureReader {
 }
 
 extension Metric {
-  /// The latencies of the requests to etcd that count as writes, and as reads, in its downtime.
+  /// The latencies of the requests to etcd that go to its leader to change something, and of reads.
   package static let writeLatencies: [Metric] = [.writeLatency, .updateLatency, .keepAliveLatency]
   package static let readLatencies: [Metric] = [
     .readLatency, .staleReadLatency, .resolveLatency, .callLatency,
   ]
-}
 
-extension SeedResult {
-  /// Returns the nanoseconds of `phase`, and those of the rest of the measured time. The fault
-  /// phase counts only while a fault or step is in force, if one lasts at all.
-  fileprivate func length(of phase: RunPhase, in outcome: Outcome) -> (Double, rest: Double) {
-    let start = Double(measuredFrom ?? outcome.warmup)
-    let total = Double(endTime) - start
-    let normal = max(0, Double(disturbances.first?.from ?? endTime) - start)
-    let disturbed = disturbances.reduce(0) { $0 + Double($1.to) - Double($1.from) }
-    var (inForce, active, since): (Double, Int, Int64) = (0, 0, 0)
-    for event in timeline {
-      if event.kind == .faultStarted || event.kind == .stepStarted {
-        if active == 0 { since = event.time }
-        active += 1
-      } else if event.kind == .faultEnded || event.kind == .stepEnded, active > 0 {
-        active -= 1
-        if active == 0 { inForce += Double(event.time) - Double(since) }
-      }
-    }
-    if active > 0 { inForce += Double(endTime) - Double(since) }
-    let length =
-      switch phase {
-      case .normal: normal
-      case .fault: inForce > 0 ? inForce : disturbed
-      case .after: total - normal - disturbed
-      }
-    return (length, total - length)
+  /// The metric that divides this downtime of etcd's clients into stages; nil for any other.
+  package var stages: Metric? {
+    self == .kindDowntime ? .kindDowntimeStage : self == .unserved ? .downtimeStage : nil
+  }
+
+  /// Returns the label `operation` under which `downtime` counts the requests with this latency.
+  package func operation(in downtime: Metric) -> String {
+    let own: [Metric: RequestClass] = [
+      .staleReadLatency: .serializableRead, .resolveLatency: .lookup, .keepAliveLatency: .keepAlive,
+    ]
+    let pooled: RequestClass = Self.writeLatencies.contains(self) ? .write : .read
+    return (downtime == .kindDowntime ? own[self] ?? pooled : pooled).rawValue
   }
 }

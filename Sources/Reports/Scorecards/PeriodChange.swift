@@ -29,6 +29,9 @@ package struct PeriodChange: Equatable, Sendable {
     return value >= least && growth > usual / 3 && figure.exceedsSamplingError(of: before)
   }
 
+  /// Whether the change is worth reporting.
+  var isNotable: Bool { before?.isUnanswered != true && (isHarm || isDoubled) }
+
   /// Whether the median latency of requests has doubled and grown by 10 ms, for whatever reason.
   var isDoubled: Bool {
     measured.quantity.isRequest && !measured.isTail && before != nil && growth > usual
@@ -41,6 +44,15 @@ extension Scorecard {
   package func harmfulChanges(in row: ScoreRow) -> [PeriodChange] {
     guard row.isOfDisturbedPeriod, self[row] != nil else { return [] }
     return changes.filter { $0.row == row && $0.isHarm }.sorted { $0.growth > $1.growth }
+  }
+
+  /// Returns the stated figure of `row` in each further period in which it shows harm.
+  package func harmsInOtherPeriods(_ row: ScoreRow) -> [ScoreFigure] {
+    guard periods.count > 1, let first = stated(row), !figuresByPeriod(of: row).isEmpty else {
+      return []
+    }
+    let cards = periods.filter { !first.belongs(to: $0) }.map(limited).filter { $0.showsHarm(row) }
+    return cards.compactMap { $0.stated(row) }.sorted { $0.value ?? 0 > $1.value ?? 0 }
   }
 
   /// Returns the changes in `row` that a short report must show: the largest harmful one, and the
@@ -58,7 +70,7 @@ extension Scorecard {
   /// delay in a fault, or the same maximum among fewer clusters.
   package func isCoveredByLongestDelay(_ row: ScoreRow) -> Bool {
     if row == .lagAmongOthers {
-      let longest = showsHarm(.lagLongest) ? self[.lagLongest] : nil
+      let longest = showsHarm(.lagLongest) ? stated(.lagLongest) : nil
       return longest?.excused == 0 && longest?.value == self[row]?.value
     }
     guard let measured = row.measured, measured.isTail, !row.isNormal else { return false }
@@ -69,7 +81,7 @@ extension Scorecard {
   /// The longest lag, if it is no harm only because it was to a cluster that was down.
   package var lagToDownCluster: ScoreFigure? {
     guard let figure = self[.lagLongest], figure.excused > 0, !showsHarm(.lagLongest),
-      let region = figure.filter[.to], struckRegions.contains(region)
+      let region = figure.filter[.to], figure.period != nil || struckRegions.contains(region)
     else { return nil }
     return figure.value ?? 0 >= 1_000_000_000 ? figure : nil
   }
@@ -77,7 +89,14 @@ extension Scorecard {
   /// Returns the figure of `row` of which reports speak. That is the one of the clients whom a
   /// fault has slowed most, although others may always be slower.
   package func stated(_ row: ScoreRow) -> ScoreFigure? {
-    harmfulChanges(in: row).first?.figure ?? self[row]
+    guard row == .lagLongest, let longest = self[row], longest.excused > 0 else {
+      return harmfulChanges(in: row).first?.figure ?? self[row]
+    }
+    // The longest wait was for a cluster that was down, so a shorter one may do more harm.
+    let others = figuresByPeriod(of: row).filter {
+      $0.unexcused > max(longest.unexcused, 1_000_000_000)
+    }
+    return others.max { $0.unexcused < $1.unexcused } ?? longest
   }
 
   /// Returns the figures of `row` in this scorecard and in `other`. If a fault slows requests down
@@ -93,7 +112,10 @@ extension Scorecard {
   }
 
   /// Returns the figure of `row` for the clients that `place` names exactly.
-  package func figure(_ row: ScoreRow, at place: Labels) -> ScoreFigure? {
-    figuresByPlace(of: row).filter { $0.place == place }.reduce(nil, ScoreFigure.worse)
+  package func figure(_ row: ScoreRow, at place: Labels, in period: FaultPeriod? = nil)
+    -> ScoreFigure?
+  {
+    figuresByPlace(of: row).filter { $0.place == place && $0.belongs(to: period) }.reduce(
+      nil, ScoreFigure.worse)
   }
 }

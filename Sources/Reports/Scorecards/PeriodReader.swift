@@ -3,14 +3,15 @@ import FedsimStatistics
 
 /// Takes the figures of one latency from an outcome, in each period and for each group of clients.
 struct PeriodReader {
-  private let reader: FigureReader
+  private var reader: FigureReader
   private let quantity: ScoreQuantity
   private let metric: Metric
   private let filter: Labels
-  /// The regions whose replication lag is left out in and after a fault, because they were down.
+  /// The regions whose replication lag an old result leaves out in and after its faults.
   private let downRegions: [String]
   /// The number of regions that have figures at any time.
   private let regionCount: Int
+  private let hasLeaderChange: Bool
 
   private var outcome: Outcome { reader.outcome }
 
@@ -21,7 +22,8 @@ struct PeriodReader {
       reader.outcome.hasData(metric, filter: filter)
     else { return nil }
     (self.reader, self.quantity, self.metric, self.filter) = (reader, quantity, metric, filter)
-    downRegions = quantity == .lag ? reader.downRegions.map(\.name) : []
+    downRegions = quantity == .lag ? reader.leaderlessRegions.map(\.name) : []
+    hasLeaderChange = reader.outcome.runs.contains { $0.number(.leaderChanges) ?? 0 > 0 }
     regionCount =
       reader.region == nil ? reader.outcome.labelValues(quantity.regionLabel, of: metric).count : 1
   }
@@ -41,42 +43,80 @@ struct PeriodReader {
     return loads.contains { outcome.settings[.calledService, of: $0] != nil } ? .load : nil
   }
 
-  /// Adds the rows of the quantity, and how each group of clients fares in and after the fault.
-  func read(into card: inout Scorecard) {
-    let (regionLabels, detailLabel) = (regionLabels, detailLabel)
-    // The figures before the fault, by the id of their row. Never iterated.
-    var earlier: [String: [ScoreFigure]] = [:]
-    for row in ScoreRow.derivedRows {
-      guard let measured = row.measured, measured.quantity == quantity,
-        row.isNormal || reader.isDisturbed
-      else { continue }
-      let byRegion = figures(of: measured, by: regionLabels)
-      let details = detailLabel.map { figures(of: measured, by: regionLabels + [$0]) }
-      let finest = details ?? byRegion
-      // A pooled median would hide a slow service among fast ones.
-      let isPooled = row.isNormal || measured.isTail
-      card[row] =
-        reader.unanswered(metric, measured.statistic, measured.period, filter)
-        ?? worstRegion(among: isPooled ? byRegion : finest)
-      card.setFiguresByPlace(byRegion + (details ?? []), of: row)
-      if let baseline = row.baseline {
-        card.changes += changes(in: row, from: earlier[baseline.rawValue] ?? [], to: finest)
-      } else {
-        earlier[row.rawValue] = finest
+  /// Adds the rows of the quantity, and how each group of clients fares in and after each period.
+  func read(_ periods: [FigureReader], into card: inout Scorecard) {
+    let readers = periods.map { period in
+      var own = self
+      own.reader = period
+      return own
+    }
+    for isTail in [false, true] {
+      let usual = reading(.init(quantity: quantity, period: .normal, isTail: isTail))
+      card[.of(quantity, .normal, isTail: isTail)] = usual.worst
+      card.setFiguresByPlace(usual.all, of: .of(quantity, .normal, isTail: isTail))
+      let during = readers.map {
+        $0.reading(.init(quantity: quantity, period: .fault, isTail: isTail))
+      }
+      let after = readers.map {
+        $0.reading(.init(quantity: quantity, period: .after, isTail: isTail))
+      }
+      let before = [usual] + after
+      // A figure that is as high before and after a period is what an earlier fault has left.
+      add(during, to: .of(quantity, .fault, isTail: isTail), since: usual, &card) { change, index in
+        index == 0 || before[index].isExceeded(by: change) ?? true
+          || after[index].isExceeded(by: change) ?? false
+      }
+      guard !isTail || quantity.isRequest && !card.periods.isEmpty else { continue }
+      // A p99 after a fault is of interest only if the recovery is worse than the fault.
+      add(after, to: .of(quantity, .after, isTail: isTail), since: usual, &card) { change, index in
+        let isNew = index == 0 || before[index].isExceeded(by: change) ?? true
+        return isNew && (!isTail || during[index].isExceeded(by: change) ?? true)
       }
     }
   }
 
-  /// Returns the changes that are worth reporting.
-  private func changes(in row: ScoreRow, from usual: [ScoreFigure], to later: [ScoreFigure])
-    -> [PeriodChange]
-  {
-    // Never iterated.
-    let before = Dictionary(usual.map { ($0.filter, $0) }) { first, _ in first }
-    let all = later.filter { !$0.isUnanswered }.map {
-      PeriodChange(row, from: before[$0.filter], to: $0)
+  /// The figures of one statistic, before the faults or in or after one period.
+  private struct Reading {
+    let worst: ScoreFigure?
+    let all: [ScoreFigure]
+    /// Those of `all` that tell the most clients apart.
+    let finest: [ScoreFigure]
+
+    /// Returns whether `change` is notable beside this figure of its clients too; nil without one.
+    func isExceeded(by change: PeriodChange) -> Bool? {
+      guard let own = finest.first(where: { $0.filter == change.figure.filter }) else { return nil }
+      return PeriodChange(change.row, from: own, to: change.figure).isNotable
     }
-    return all.filter { $0.before?.isUnanswered != true && ($0.isHarm || $0.isDoubled) }
+  }
+
+  private func reading(_ measured: ScoreRow.Measured) -> Reading {
+    let regionLabels = regionLabels
+    let byRegion = figures(of: measured, by: regionLabels)
+    let details = detailLabel.map { figures(of: measured, by: regionLabels + [$0]) }
+    let finest = details ?? byRegion
+    // A pooled median would hide a slow service among fast ones.
+    let isPooled = measured.period == .normal || measured.isTail
+    let worst =
+      reader.unanswered(metric, measured.statistic, measured.period, filter)
+      ?? worstRegion(among: isPooled ? byRegion : finest)
+    return Reading(worst: worst, all: byRegion + (details ?? []), finest: finest)
+  }
+
+  /// Adds the `readings` of the periods, and those of their changes that each period has caused.
+  private func add(
+    _ readings: [Reading], to row: ScoreRow, since usual: Reading, _ card: inout Scorecard,
+    isOwn: (PeriodChange, _ period: Int) -> Bool
+  ) {
+    // Never iterated.
+    let before = Dictionary(usual.finest.map { ($0.filter, $0) }) { first, _ in first }
+    for (index, reading) in readings.enumerated() {
+      let all = reading.finest.filter { !$0.isUnanswered }.map {
+        PeriodChange(row, from: before[$0.filter], to: $0)
+      }
+      card.changes += all.filter { $0.isNotable && isOwn($0, index) }
+    }
+    card.setFiguresByPlace(readings.flatMap(\.all), of: row)
+    card.takeWorstPeriod(among: readings.compactMap(\.worst), of: row)
   }
 
   private func worstRegion(among figures: [ScoreFigure]) -> ScoreFigure? {
@@ -99,10 +139,11 @@ struct PeriodReader {
     let down = reader.unansweredPlaces(metric, measured.statistic, measured.period, filter)
     let silent = down.map { Labels(filter.pairs + $0.pairs.filter { names.contains($0.name) }) }
     let isReelected =
-      measured.period != .normal && outcome.runs.contains { $0.number(.leaderChanges) ?? 0 > 0 }
+      measured.period != .normal && hasLeaderChange
     return Set(samples.keys).union(silent).sorted().compactMap { place in
       var figure = ScoreFigure(value: nil, metric: metric)
       (figure.statistic, figure.filter, figure.phase) = (measured.statistic, place, measured.period)
+      figure.period = outcome.focus
       figure.region = regionCount > 1 ? place[quantity.regionLabel] : nil
       figure.hasRandomLeader = isReelected || outcome.settings[.hasRandomLeader] != nil
       figure.isUnanswered = silent.contains(where: place.matches)

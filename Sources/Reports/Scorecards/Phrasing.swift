@@ -1,32 +1,5 @@
 import FedsimResults
 
-/// The words for the periods of a run, which depend on whether a fault or a step disturbs it.
-package struct PeriodWords: Sendable {
-  package let before: String
-  package let during: String
-  package let after: String
-  private let event: String
-  private let isLasting: Bool
-
-  package init(_ outcome: Outcome) {
-    // Service can become steady again although a fault stays in force.
-    isLasting = outcome.faults.contains { $0.start != nil && $0.end == nil }
-    event = outcome.faults.isEmpty ? "the step" : "the fault"
-    (before, during, after) =
-      outcome.faults.isEmpty
-      ? ("before the operator's step", "once the step has begun", "once the step is over")
-      : ("before the fault", "during the fault", isLasting ? "later in the run" : "after the fault")
-  }
-
-  /// The words for `period` in a sentence.
-  package subscript(period: RunPhase) -> String { [before, during, after][period.index] }
-
-  /// Returns the shorter words for `period` in a table or a title, such as "in the fault".
-  package func label(of period: RunPhase) -> String {
-    period == .after && isLasting ? after : "\(["before", "in", "after"][period.index]) \(event)"
-  }
-}
-
 /// The parts from which a row builds its clause about one figure.
 package struct Phrasing: Sendable {
   /// Whom a figure concerns, as far as it does not say so itself.
@@ -43,6 +16,8 @@ package struct Phrasing: Sendable {
     package var contrast: String?
     /// Whether the clause ends with its period, as it does after the name of a design.
     package var endsWithPeriod: Bool = false
+    /// The longest of several outages, with its unit; nil for a single one.
+    package var longestOutage: String?
     /// Whether that service has one replica.
     package var isOnlyPod: Bool = false
 
@@ -55,6 +30,8 @@ package struct Phrasing: Sendable {
   let value: String
   let periods: PeriodWords
   let isFederation: Bool
+  /// The noun for the requests of a downtime.
+  let request: String
   /// The figure's region as in " in us-east-1", " in the worst region, us-east-1" and " sent from
   /// us-east-1". All are empty for a figure without regions.
   private(set) var place: String = ""
@@ -63,8 +40,8 @@ package struct Phrasing: Sendable {
 
   /// `region` is the name under which to mention the figure's region.
   package init(_ figure: ScoreFigure, value: String, region: String?, in outcome: Outcome) {
-    (self.figure, self.value) = (figure, value)
-    (periods, isFederation) = (PeriodWords(outcome), outcome.hasFederation)
+    (self.figure, self.value, request) = (figure, value, figure.failingRequest(in: outcome))
+    (periods, isFederation) = (PeriodWords(outcome, figure.period), outcome.hasFederation)
     if figure.isEverywhere {
       (place, worstPlace, origin) = (" in every region", " in every region", " from each region")
     } else if let region {
@@ -84,6 +61,16 @@ package struct Phrasing: Sendable {
 
   /// The noun for the writes that the figure measures.
   var write: String { figure.metric == .apiWrite ? "API write" : "write" }
+
+  /// The length of a downtime, or that of the longest of several outages.
+  var length: String { scope.longestOutage.map { "up to \($0) at a time" } ?? value }
+
+  /// Returns the number and the total of several outages after another `note`, in parentheses.
+  func outages(after note: String? = nil) -> String {
+    let total = scope.longestOutage.map { _ in "\(figure.outages.count) outages, \(value) in all" }
+    let notes = [note, total].compactMap(\.self)
+    return notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
+  }
 
   var pods: String { scope.owner.map { "the pods of \($0)" } ?? "the pods" }
 

@@ -12,11 +12,16 @@ package struct ScoreFigure: Equatable, Sendable {
   /// The labels of the samples, including the worst region.
   package var filter: Labels = .none
   package var phase: RunPhase?
+  /// The period in or after which it was measured, or that which has most of a total; nil for
+  /// none, and in results before 0.8.
+  package var period: FaultPeriod?
+  /// The outages that make up a downtime in the worst run.
+  package internal(set) var outages: [ExpectRule.Window] = []
   /// The worst region; nil if the figure is not split by region, or if there is only one.
   package var region: String?
   /// Whether the best region is within a twentieth of the worst.
   package var isEverywhere: Bool = false
-  /// Whether a downtime of reads or of writes is nearly the same for all requests.
+  /// Whether the downtime of one kind of request is nearly the same for all requests.
   package internal(set) var affectsAllRequests: Bool = false
   /// Whether the downtimes of the regions, which are about as long, are at the same time; nil if
   /// that is not known.
@@ -46,6 +51,12 @@ package struct ScoreFigure: Equatable, Sendable {
   /// The labels that say whose figure this is, in a form that designs have in common.
   package var place: Labels {
     Labels(filter.pairs.filter { $0.name != .cluster && $0.name != .operation })
+  }
+
+  /// Returns whether the figure is of `other`, as far as both are known.
+  package func belongs(to other: FaultPeriod?) -> Bool {
+    guard let period, let other else { return true }
+    return period.corresponds(to: other)
   }
 
   /// The difference between the highest and the lowest seed.
@@ -108,7 +119,7 @@ struct FigureReader {
     let values = outcome.runs.map(number)
     guard let worst = values.compactMap(\.self).max() else { return nil }
     var figure = ScoreFigure(value: worst, metric: metric)
-    (figure.filter, figure.bySeed) = (filter, values)
+    (figure.filter, figure.bySeed, figure.period) = (filter, values, outcome.focus)
     return figure
   }
 

@@ -28,7 +28,8 @@ extension ScoreRow {
     let place = $0.scope.place ?? $0.place
     guard let share = $0.scope.share else { return "calls\(place) fail for \($0.value)" }
     return $0.scope.isMajority
-      ? "users\(place) are down for \($0.value) (\(share) of their calls fail)"
+      ? "users\(place) are down for \($0.length)"
+        + $0.outages(after: "\(share) of their calls fail")
       : "\(share) of the calls\(place) fail for \($0.value)"
   }
   package static let callsFailedInOutage: ScoreRow = ScoreRow(
@@ -63,15 +64,13 @@ extension ScoreRow {
   ) {
     if let cluster = $0.scope.owner {
       let origin = $0.figure.isEverywhere ? "" : $0.origin
-      return "the API of \(cluster) accepts no write\(origin) for \($0.value)"
+      return "the API of \(cluster) accepts no write\(origin) for \($0.length)\($0.outages())"
     }
-    let kind = $0.figure.affectsAllRequests ? nil : $0.figure.filter[.operation]
-    let operation = $0.figure.metric == .apiDowntime ? "API write" : kind ?? "request"
     let everywhere = $0.figure.isSimultaneous.map {
       $0 ? " in any region" : " in each region, at different times"
     }
     let place = $0.figure.isEverywhere ? everywhere ?? " in each region" : $0.place
-    return "no \(operation) succeeds for \($0.value)\($0.scope.place ?? place)"
+    return "no \($0.request) succeeds for \($0.length)\($0.scope.place ?? place)\($0.outages())"
   }
   package static let regionsDown: ScoreRow = ScoreRow(
     "regionsDown", .count, "regions with downtime", "number of regions with downtime",
@@ -84,7 +83,7 @@ extension ScoreRow {
   package static let deployBlocked: ScoreRow = ScoreRow(
     "deployBlocked", .nanoseconds, "no cluster can deploy, total",
     "time in which nothing can be deployed", harm: .aboveZero
-  ) { "nothing can be deployed for \($0.value)" }
+  ) { "nothing can be deployed for \($0.length)\($0.outages())" }
   package static let deployPartlyBlocked: ScoreRow = ScoreRow(
     "deployPartlyBlocked", .nanoseconds, "cluster or region cannot deploy",
     "time in which some cluster or region cannot deploy",

@@ -17,8 +17,8 @@ extension ScoreRow {
     var rows: [ScoreRow] = []
     for period in RunPhase.allCases {
       for quantity in ScoreQuantity.allCases {
-        // The time after a fault is usually too short for a p99.
-        let hasTail = quantity != .staleReads && period != .after
+        // A slow recovery shows in the p99 of requests, and in the longest delay of changes.
+        let hasTail = period == .after ? quantity.isRequest : quantity != .staleReads
         for isTail in hasTail ? [false, true] : [false] {
           rows.append(ScoreRow(Measured(quantity: quantity, period: period, isTail: isTail), rows))
         }

@@ -46,11 +46,25 @@ extension Scorecard {
         .computed("metric", text) { $0.figure?.metric?.rawValue },
         .computed("stat", text) { $0.figure?.statistic.rawValue },
         .computed("worstRegion", text) { $0.figure?.region },
+        .computed("worstPeriod", .nullable(FaultPeriod.codec), .optional) { $0.figure?.period },
       ]))
     return JSONCodec(schema: cells.schema) { card in
       cells.encode(rowsInJSON.map { ($0, card[$0]) })
     } decode: { _ in
       preconditionFailure("a scorecard can only be encoded")
     }
+  }
+}
+
+extension FaultPeriod {
+  /// The form in which a figure or a cause names its period.
+  package static var codec: JSONCodec<FaultPeriod> {
+    let indexes = JSONCodec<[Int]>.list(.unsigned)
+    return .object([
+      .computed("faults", indexes.described("Indexes in the scenario's faults.")) { $0.faults },
+      .computed("steps", indexes.described("Indexes in the scenario's steps.")) { $0.steps },
+      .computed("startNs", JSONCodec<Int64>.integer) { $0.start },
+      .computed("endNs", JSONCodec<Int64>.integer) { $0.end },
+    ])
   }
 }

@@ -99,7 +99,8 @@ extension Scorecard {
   private func importance(ofSlow figure: ScoreFigure, in row: ScoreRow) -> Double {
     guard let measured = row.measured, measured.quantity.isRequest else { return 1 }
     let isLasting = measured.period == .fault && !measured.isTail
-    let length = isLasting ? min(max(Double(faultDuration) / 10e9, 1), 6) : 1
+    let length =
+      isLasting ? min(max(Double(figure.period?.length ?? faultDuration) / 10e9, 1), 6) : 1
     return figure.metric == .apiWrite || figure.metric == .apiRead ? length / 10 : length
   }
 

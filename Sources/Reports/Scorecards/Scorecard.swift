@@ -9,6 +9,10 @@ package struct Scorecard: Sendable {
   private var figures: [String: ScoreFigure] = [:]
   /// The figures of each region, service and source, by the name of their row. Never iterated.
   private var details: [String: [ScoreFigure]] = [:]
+  /// The figure of each period, by the name of its row. Never iterated.
+  private var byPeriod: [String: [ScoreFigure]] = [:]
+  /// The periods of the faults and steps; empty in results before 0.8.
+  package let periods: [FaultPeriod]
   /// The notable changes of latencies and stale reads in and after the fault.
   var changes: [PeriodChange] = []
   /// The regions that `ScoreRow.lagAmongOthers` leaves out.
@@ -28,10 +32,13 @@ package struct Scorecard: Sendable {
     duration = outcome.duration
     faultDuration =
       outcome.runs.map { $0.disturbances.reduce(0) { $0 &+ $1.to &- $1.from } }.max() ?? 0
+    periods = outcome.periods
+    let readers = reader.readers(of: periods)
     lostClusters = reader.lostClusters
-    reader.readLatencies(into: &self)
-    reader.readFailures(into: &self)
-    reader.readReplication(into: &self)
+    reader.readLatencies(readers, into: &self)
+    reader.readFailures(readers, into: &self)
+    reader.readReplication(readers, into: &self)
+    defer { reader.assignPeriods(readers, in: &self) }
     guard region == nil else { return }
     reader.readDowntimeByRegion(into: &self)
     reader.countRegionsWithDowntime(into: &self)
@@ -61,6 +68,34 @@ package struct Scorecard: Sendable {
     details[row.rawValue] = figures
   }
 
+  /// Returns the figure of `row` in each period that has one.
+  package func figuresByPeriod(of row: ScoreRow) -> [ScoreFigure] { byPeriod[row.rawValue] ?? [] }
+
+  mutating func setFiguresByPeriod(_ figures: [ScoreFigure], of row: ScoreRow) {
+    byPeriod[row.rawValue] = figures
+  }
+
+  /// Gives `row` the worst of the `figures` of its periods. One that does harm is the worse.
+  mutating func takeWorstPeriod(among figures: [ScoreFigure], of row: ScoreRow) {
+    setFiguresByPeriod(figures, of: row)
+    let harmed = changes.filter { $0.row == row && $0.isHarm }.map(\.figure.period)
+    let notable = figures.filter { $0.isUnanswered || harmed.contains($0.period) }
+    self[row] = (notable.isEmpty ? figures : notable).reduce(nil, ScoreFigure.worse)
+  }
+
+  /// Returns this scorecard with the figures of `period` in the rows that have them.
+  package func limited(to period: FaultPeriod) -> Scorecard {
+    var card = self
+    for row in ScoreRow.allCases where !figuresByPeriod(of: row).isEmpty {
+      let own = figuresByPeriod(of: row).filter { $0.belongs(to: period) }
+      card[row] = own.reduce(nil, ScoreFigure.worse)
+      card.setFiguresByPeriod(own, of: row)
+      card.setFiguresByPlace(figuresByPlace(of: row).filter { $0.belongs(to: period) }, of: row)
+    }
+    card.changes.removeAll { !$0.figure.belongs(to: period) }
+    return card
+  }
+
   /// Takes each row of failures from `other` where that is worse.
   package mutating func addFailures(of other: Scorecard) {
     for row in ScoreRow.allCases where !row.isNormal {
@@ -77,7 +112,7 @@ package struct Scorecard: Sendable {
   /// Returns whether users or operators were harmed in `row`.
   package func showsHarm(_ row: ScoreRow) -> Bool {
     if row.isOfDisturbedPeriod { return !harmfulChanges(in: row).isEmpty }
-    guard let figure = self[row], let harm = row.declaration.harm else { return false }
+    guard let figure = stated(row), let harm = row.declaration.harm else { return false }
     // The harm of a region without answers is its downtime.
     guard let value = figure.value else { return !figure.isUnanswered }
     return harm.applies(

@@ -82,7 +82,7 @@ extension MetricGroup: ResultFileObject {
     ]
   }
 
-  private static var scalarFields: [JSONField<Int64?>] {
+  fileprivate static var scalarFields: [JSONField<Int64?>] {
     [.stored("value", \.self, .nullable(.integer))]
   }
 
@@ -147,6 +147,30 @@ extension MetricGroup: ResultFileObject {
       return (rank, CrossSeedEstimate(value: whole.value(of: statistic), interval: interval))
     }
     return (whole, quantiles)
+  }
+}
+
+extension MetricRecord: ResultFileObject {
+  static var initial: Self { Self(metric: .okRate, labels: .none, value: .scalar(0)) }
+
+  static var fields: [JSONField<Self>] {
+    let histograms = JSONCodec<SavedHistogram>.savedObject
+    return [
+      .stored("id", \.metric, .enumeration("metric")),
+      .stored("labels", \.labels, .labels),
+      .stored("phase", \.phase, .nullable(.enumeration("phase"))),
+      .inlined(MetricGroup.scalarFields, .optional) { $0.value.scalar.map(Optional.some) },
+      .inlined(SavedHistogram.fields, .optional) { $0.value.histogram.map(SavedHistogram.init) },
+      .decodingStep { object, record in
+        let value: Value =
+          switch record.metric.entry.kind {
+          case .scalar: .scalar(try JSONCodec.amount.decode(object.requiredMember("value")))
+          case .distribution: .distribution(try histograms.decode(object).histogram)
+          }
+        record = Self(
+          metric: record.metric, labels: record.labels, phase: record.phase, value: value)
+      },
+    ]
   }
 }
 

@@ -60,7 +60,8 @@ struct ResultDocument {
       reportField("harms", "array", "The ids of the rows that show harm, the most serious first."),
       reportField("verdict", "array", "The sentences of the report's verdict."),
       reportField(
-        "causes", "array", "The measured parts of each poor figure, with their settings."),
+        "causes", "array",
+        "The measured parts of each poor figure, with their kinds, periods and settings."),
       reportField("advice", "object", "With --advise, the scorecard of each rerun."),
       .stored("runs", \.outcome.runs, runs),
       perRunListField("violations", \.violations),

@@ -122,6 +122,11 @@ extension SeedResult: ResultFileObject {
         JSONCodec<[Downtime]>.list(.savedObject).described(
           "The periods in which clients are down, or nothing can be deployed."),
         .optional),
+      .stored(
+        "periods", \.periods,
+        JSONCodec<[PeriodResult]>.list(.savedObject).described(
+          "The measurements while each fault is in force, and from then until the next one."),
+        .optional),
       .omittedIfNil("objects", \.objectsIfAny, objects),
       .omittedIfNil("services", \.servicesIfAny, services),
     ]
@@ -144,6 +149,21 @@ extension Downtime: ResultFileObject {
     [
       .stored("metric", \.metric, .enumeration("metric")), .stored("labels", \.labels, .labels),
       .stored("periodsNs", \.periods, .list(.window)),
+    ]
+  }
+}
+
+extension PeriodResult: ResultFileObject {
+  static var initial: Self { Self() }
+  static var fields: [JSONField<Self>] {
+    [
+      .stored("faults", \.period.faults, .list(.unsigned)),
+      .stored("steps", \.period.steps, .list(.unsigned)),
+      .stored("inForceNs", \.period.windows, .list(.window)),
+      .stored("foreignSettings", \.foreignSettings, .list(.string)),
+      .stored("downtimes", \.downtimes, .list(.savedObject)),
+      .stored("metrics", \.records, .list(.savedObject)),
+      .stored("attribution", \.attributions, .list(.savedObject)),
     ]
   }
 }

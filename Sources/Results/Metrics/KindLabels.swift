@@ -57,6 +57,14 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case clientBackoff
   /// The clients' member takes no new requests, and waits for its open streams before it stops.
   case gracefulStop
+  /// The leader is handing its role over to another member, and drops proposals meanwhile.
+  case handover
+}
+
+/// The requests that have a downtime of their own. These are the `operation` labels of
+/// `Metric.kindDowntime`.
+package enum RequestClass: String, CaseIterable, Sendable {
+  case write, read, serializableRead, lookup, keepAlive
 }
 
 /// A part of the time in which a client has no connection, as in `Metric.disconnected`.

@@ -15,7 +15,7 @@ extension Metric {
     case .operationsPending: .callsPending
     case .okRatio: .callOKRatio
     case .errors, .callsToDead: .callFailures
-    case .outage, .unserved, .unavailable, .callsToDeadFor: .callDowntime
+    case .outage, .unserved, .kindDowntime, .unavailable, .callsToDeadFor: .callDowntime
     default: nil
     }
   }

@@ -6,7 +6,7 @@ extension Metric {
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
-    .lagBy,
+    .lagBy, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage, .clusterDown,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -138,4 +138,26 @@ extension Metric {
     needs: [.federation],
     meaning: "In a run with a fault or a step, the missing copies between two regions, summed over "
       + "the samples of federation.lagShare.")
+  public static let kindDowntime: Metric = Metric(
+    .scalar, "client.worstDowntime", "downtime of the worst kind", .duration, .lower,
+    [.cluster, .region, .operation], needs: [.load], aggregation: .maximum,
+    meaning: "Downtime of the worst kind of request, region and target cluster. `operation` is "
+      + "write, read, serializableRead, lookup or keepAlive. Unlike in client.unserved, slow "
+      + "answers in a fault do not count.")
+  public static let kindDowntimeStage: Metric = Metric(
+    .scalar, "client.worstDowntimeStage", "downtime by kind and stage", .duration, .lower,
+    [.cluster, .region, .operation, .kind, .to], needs: [.load],
+    meaning: "The parts of client.worstDowntime, labeled as in client.unservedStage.")
+  public static let lagWithOutage: Metric = Metric(
+    .distribution, "federation.lagWithOutage", "lag with a cluster down", .duration, .lower,
+    [.from, .to], needs: [.federation],
+    meaning: "Replication lag of the changes whose source or target had lost its quorum.")
+  public static let lagBeyondOutage: Metric = Metric(
+    .distribution, "federation.lagBeyondOutage", "lag beyond an outage", .duration, .lower,
+    [.from, .to], needs: [.federation],
+    meaning: "The part of federation.lagWithOutage in which both clusters were up.")
+  public static let clusterDown: Metric = Metric(
+    .scalar, "federation.clusterDown", "cluster down", .duration, .lower, [.cluster, .region],
+    needs: [.federation], aggregation: .maximum,
+    meaning: "Time from the loss of a cluster's quorum until it had a leader again.")
 }

@@ -137,7 +137,8 @@ extension Metric {
     meaning: "Total time in which a region's clients were sending requests and received no "
       + "successful response. A gap counts only if it lasts at least 1 s and at least three times "
       + "the typical latency. With the label `operation` set to read or write, only those requests "
-      + "are considered. Without a region filter, the worst region is reported.")
+      + "are considered, and a keepalive is neither. Without a region filter, the worst region is "
+      + "reported.")
   public static let downtimeStage = Metric(
     .scalar, "client.unservedStage", "downtime by stage", .duration, .lower,
     [.cluster, .region, .operation, .kind, .to],

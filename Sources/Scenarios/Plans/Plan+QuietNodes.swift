@@ -9,7 +9,8 @@ extension Plan {
   /// The metrics to which the kubelets' calls contribute one by one.
   public static let metricsOfKubeletCalls: [Metric] = [
     .writeLatency, .operationsOffered, .operationsSucceeded, .operationsFailed, .operationsPending,
-    .errors, .okRatio, .okRate, .writeRate, .outage, .unserved, .downtimeStage, .unavailable,
+    .errors, .okRatio, .okRate, .writeRate, .outage, .unserved, .downtimeStage, .kindDowntime,
+    .kindDowntimeStage, .unavailable,
     .commits, .queueWait, .overloadOffered, .overloadAchieved, .overloadStart, .overloadDuration,
     .walFsync, .backendCommit, .apiRejected, .objectWriteRate, .objectWrites, .objectBytes,
   ]

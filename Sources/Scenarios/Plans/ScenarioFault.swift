@@ -1,3 +1,4 @@
+import FedsimResults
 import FedsimSimKernel
 
 /// One fault: what, to whom, when, for how long. The run never decides to inject one by itself.
@@ -95,5 +96,19 @@ public struct ScenarioFault: Equatable, Sendable {
     self.start = start
     self.duration = duration
     self.text = text
+  }
+}
+
+extension ScenarioFault.Kind {
+  /// The setting that says how much a slow fault slows things down; nil for any other fault.
+  package var slowdown: Setting? {
+    switch self {
+    case .linkLoss, .memberLoss: .faultLoss
+    case .linkDelay: .faultRTT
+    case .slowDisk: .faultDiskDelay
+    case .crash, .regionLoss, .partition, .pause, .transferLeader, .endpoints, .overreach,
+      .kubernetes:
+      nil
+    }
   }
 }

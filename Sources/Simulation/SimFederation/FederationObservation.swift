@@ -21,7 +21,8 @@ public struct RegionalFault: Hashable, Sendable {
 
 /// Something that the federation reports to the observers. Regions are indexes into the plan's.
 public enum FederationObservation: Sendable {
-  case replicated(from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime)
+  case replicated(
+    from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink)
   /// Impact without a fault of its own is attributed to this fault from now on.
   case faultBegan(RegionalFault)
   /// An impact of this kind and duration; a nil fault stands for the latest one.

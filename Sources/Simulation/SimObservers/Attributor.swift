@@ -28,29 +28,31 @@ struct Attributor {
   }
 
   /// Returns the attribution of each kind of operation, by cluster and client region, in `phase` or
-  /// in the whole run.
-  func attributions(in phase: RunPhase?) -> [Attribution] {
+  /// in the whole run. With a `period`, the phase is that period or the time after it.
+  func attributions(in phase: RunPhase?, of period: Int? = nil) -> [Attribution] {
     let byLocation = Dictionary(grouping: loads.indices) {
       [loads[$0].cluster.number, loads[$0].plan.region]
     }
     .ordered { $0.key.lexicographicallyPrecedes($1.key) }
     return Attribution.Operation.allCases.flatMap { operation in
-      byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase) }
+      byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase, of: period) }
     }
   }
 
   /// Returns the attribution of `operation` for loads with the same cluster and region; nil if they
   /// completed no such operation.
   private func attribution(
-    of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?
+    of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?, of period: Int?
   ) -> Attribution? {
     var sum = ClientMetrics.LatencyBreakdown()
-    for phase in phase.map({ [$0] }) ?? RunPhase.allCases {
-      for part in own.map({ clients.loads[$0].phases[phase.index].breakdowns[operation.index] }) {
-        sum.parts.merge(part.parts)
-        sum.deciders.merge(part.deciders)
-        sum.leaders.merge(part.leaders)
-      }
+    for (part, measured) in own.flatMap({ clients.loads[$0].parts.all }) {
+      let isInPeriod = part.position.period == period && part.position.phase == phase
+      guard period == nil ? part.phase == phase ?? part.phase : isInPeriod else { continue }
+      let breakdown = measured.breakdowns[operation.index]
+      sum.parts.merge(breakdown.parts)
+      sum.deciders.merge(breakdown.deciders)
+      sum.leaders.merge(breakdown.leaders)
+      sum.servers.merge(breakdown.servers)
     }
     guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
       let tail = sum.parts.mean(from: 985_000, to: 995_000)
@@ -67,12 +69,17 @@ struct Attributor {
     }
     var leaders = sum.leaders.byDescendingCount.map { (group.member(of: $0.key), $0.value) }
     if leaders.isEmpty { leaders = [(clusters.longestServingLeader(of: group), 1)] }
+    // A fault can move clients to another member than their first.
+    let used = sum.servers.byDescendingCount.filter { $0.key.position < group.members.count }
+    let servers = period == nil ? [] : used.map { (group.member(of: $0.key), $0.value) }
     let bounds =
       operation == .watch
       ? watchRoutes.filter { own.contains($0.key.watcher) }.map {
         (lowerBound(of: $0.key), $0.value)
       }
-      : leaders.map { (lowerBound(of: operation, load, in: group, leader: $0.0), $0.1) }
+      : leaders.map {
+        (lowerBound(of: operation, load, in: group, leader: $0.0, servers: servers), $0.1)
+      }
     var result = Attribution(
       operation: operation, cluster: groups[load.cluster].plan.name,
       region: plan.regions[load.plan.region].name, count: sum.parts.count,
@@ -97,17 +104,31 @@ struct Attributor {
       leader: bounds.first?.0.leader ?? "", decider: bounds.first?.0.decider ?? "")
   }
 
-  /// Returns the lowest possible latency of `operation` for `load` while `leader` leads `group`.
+  /// Returns the mean bound of the requests that each of `servers` took, or without any that of the
+  /// members which `load` chooses first.
   private func lowerBound(
-    of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex
+    of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex,
+    servers: [(member: MemberIndex, count: Int64)]
   ) -> Attribution.Floor {
-    var servers = load.initialEndpoints.members.filter { group.members.contains($0) }
-    if servers.isEmpty { servers = [group.firstMember] }
+    guard servers.isEmpty else {
+      return Self.weightedMean(
+        servers.map { (lowerBound(of: operation, load, leader: leader, at: [$0]), $1) })
+    }
+    var chosen = load.initialEndpoints.members.filter { group.members.contains($0) }
+    if chosen.isEmpty { chosen = [group.firstMember] }
     switch load.plan.memberChoice {
     case .inTurn: break
-    case .leader: servers = [leader]
-    case .nearest, .own: servers = [servers[0]]
+    case .leader: chosen = [leader]
+    case .nearest, .own: chosen = [chosen[0]]
     }
+    return lowerBound(of: operation, load, leader: leader, at: chosen)
+  }
+
+  /// Returns the lowest possible latency of `operation` for `load` at `servers`, in turn.
+  private func lowerBound(
+    of operation: Attribution.Operation, _ load: Load, leader: MemberIndex,
+    at servers: [MemberIndex]
+  ) -> Attribution.Floor {
     let quorum = quorumPath(from: leader, needsDisk: operation == .write || operation == .update)
     let toServer = servers.reduce(0) { sum, server in
       sum + plan.delay(from: load.station, to: runtimes[server].station)

@@ -48,7 +48,7 @@ struct CallMetrics: Sendable {
     var meter: ObjectiveMeter<RootCause>
     /// The counts by index in `Windows.all`. The latencies of the whole run are those by phase.
     var counts: [Counts]
-    var latencies: [Histogram] = RunPhase.allCases.map { _ in Histogram() }
+    var latencies: ByRunPart<Histogram> = ByRunPart()
   }
 
   private let windows: Windows
@@ -116,7 +116,7 @@ struct CallMetrics: Sendable {
       series?.recordFailure(due: call.began, in: own.region)
     case .answered:
       own.meter.record(began: call.began, failure: nil)
-      own.latencies[call.phase.index].record(latency)
+      own.latencies[call.part].record(latency)
       series?.record(
         latency: latency, metric: ClientMetrics.callLatencyIndex, due: call.began, in: own.region,
         at: call.ended)
@@ -151,9 +151,9 @@ struct CallMetrics: Sendable {
       for cause in outage.remainingCauses {
         records.markStillBlocked(.callDowntimeBy, cause.added(to: labels.pairs, plan))
       }
-      for (phase, latency) in zip(RunPhase.allCases, own.latencies) where series != nil {
-        records.add(.callLatency, labels, latency, phase: phase)
-        own.counts[0].latency.merge(latency)
+      if series != nil {
+        records.addParts(.callLatency, labels, own.latencies)
+        own.counts[0].latency.merge(own.latencies.whole)
       }
       for (window, counts) in zip(windows.all, own.counts) {
         let sorted = counts.failures.ordered {

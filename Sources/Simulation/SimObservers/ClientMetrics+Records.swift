@@ -21,7 +21,7 @@ extension ClientMetrics {
     for (index, window) in windows.all.enumerated() {
       addLatencies(window: window, to: &records) { tally, metric in
         guard window == nil else { return tally.windowLatencies[index][metric] }
-        return tally.phases.reduce(into: Histogram()) { $0.merge($1.latencies[metric]) }
+        return tally.parts.all.reduce(into: Histogram()) { $0.merge($1.value.latencies[metric]) }
       }
       let from = max(window?.from ?? 0, measuredFrom.nanoseconds)
       let length = Int128(max(1, min(window?.to ?? .max, end.nanoseconds) - from))
@@ -61,6 +61,13 @@ extension ClientMetrics {
           && loads.allSatisfy { $0.cluster != cluster || $0.counts[0].failed == 0 }
         addOutages(of: cluster, in: region, isUndisturbed: isUndisturbed || isSpared, to: &records)
       }
+      for target in Set(loads.filter { $0.region == region }.map(\.target)).ordered() {
+        for (kind, meter) in outages[target][region].kinds {
+          let labels = plan.labels(cluster: target, region: region).adding(
+            .operation, kind.rawValue)
+          add(meter, as: .kindDowntime, stages: .kindDowntimeStage, labels, to: &records)
+        }
+      }
     }
   }
 
@@ -83,36 +90,48 @@ extension ClientMetrics {
     }
   }
 
-  /// Returns the latencies and counts of each phase.
-  func metricsByPhase() -> [MetricRecord] {
-    var records = RunRecords()
-    for phase in RunPhase.allCases {
-      addLatencies(phase: phase, to: &records) { $0.phases[phase.index].latencies[$1] }
-      for region in clientRegions {
-        let own = loads.filter { $0.region == region }
-        let sum = Counts(summing: own.map { $0.phases[phase.index].counts })
-        records.add(
-          plan.labels(region: region),
-          [
-            .operationsOffered: sum.succeeded + sum.failed + sum.pending,
-            .operationsSucceeded: sum.succeeded, .operationsFailed: sum.failed,
-            .operationsPending: sum.pending,
-          ], phase: phase)
+  /// Adds the latencies and counts of each phase and each period.
+  func addMetricsOfParts(to records: inout RunRecords) {
+    let regions = clientRegions
+    for (tally, load) in zip(loads, plan.loads) {
+      let labels = plan.labels(cluster: tally.cluster, region: tally.region).adding(
+        .load, load.name)
+      for (part, own) in tally.parts.all {
+        for (metric, latencies) in zip(Self.latencyMetrics, own.latencies) {
+          records.merge(metric, labels, latencies, in: part)
+        }
+        if regions.contains(tally.region) { add(own.counts, of: tally.region, part, to: &records) }
       }
     }
-    return records.sortedMetrics(ofPhases: true)
+    // A phase without requests has counts too.
+    for phase in RunPhase.allCases {
+      for region in regions { add(Counts(), of: region, RunPart(phase, .outside), to: &records) }
+    }
+  }
+
+  private func add(_ counts: Counts, of region: Int, _ part: RunPart, to records: inout RunRecords)
+  {
+    let labels = plan.labels(region: region)
+    let offered = counts.succeeded + counts.failed + counts.pending
+    records.count(.operationsOffered, labels, offered, in: part)
+    records.count(.operationsSucceeded, labels, counts.succeeded, in: part)
+    records.count(.operationsFailed, labels, counts.failed, in: part)
+    records.count(.operationsPending, labels, counts.pending, in: part)
+    for (error, count) in counts.errors.ordered(by: { $0.key.text < $1.key.text }) {
+      records.count(.errors, labels.with(kind: error.text), count, at: part.position)
+    }
   }
 
   /// Adds the distribution that `histogram` returns for each load and index in `latencyMetrics`.
   private func addLatencies(
-    window: ExpectRule.Window? = nil, phase: RunPhase? = nil, to records: inout RunRecords,
+    window: ExpectRule.Window?, to records: inout RunRecords,
     histogram: (LoadMeasurements, Int) -> Histogram
   ) {
     for (tally, load) in zip(loads, plan.loads) {
       let pairs = plan.labels(cluster: tally.cluster, region: tally.region).pairs
       let labels = Labels(pairs + [.init(.load, load.name)])
       for (index, metric) in Self.latencyMetrics.enumerated() {
-        records.add(metric, labels, histogram(tally, index), window: window, phase: phase)
+        records.add(metric, labels, histogram(tally, index), window: window)
       }
     }
   }
@@ -121,27 +140,34 @@ extension ClientMetrics {
     of cluster: ClusterID, in region: Int, isUndisturbed: Bool, to records: inout RunRecords
   ) {
     let (labels, found) = (plan.labels(cluster: cluster, region: region), outages[cluster][region])
-    let members = plan.qualifiedMemberNames
-    let isHealthy = isUndisturbed && max(found.reads.downtime, found.writes.downtime) == .zero
-    let longest = max(found.reads.longestGap, found.writes.longestGap)
-    records.add(labels, [.outage: isHealthy ? 0 : longest.nanoseconds])
+    let isHealthy = isUndisturbed && found.directions.allSatisfy { $0.downtime == .zero }
+    let longest = found.directions.map(\.longestGap.nanoseconds).max()
+    records.add(labels, [.outage: isHealthy ? 0 : longest])
     for (kind, meter) in [(nil, found.all), ("read", found.reads), ("write", found.writes)] {
-      let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
-      records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
-      if kind != nil { records.addDowntime(.unserved, Labels(pairs), meter.gaps) }
-      records.markUnrecovered(.unserved, Labels(pairs), age: meter.unrecovered)
-      if meter.unrecovered > .zero, let stage = meter.stages.finalStage {
-        records.markStillBlocked(.downtimeStage, Labels(pairs).with(kind: stage.rawValue))
-      }
-      assert(
-        meter.stages.total.reduce(.zero) { $0 + $1.time } == meter.downtime,
-        "the stages of a downtime must add up to it")
-      for (wait, time) in meter.stages.total {
-        let stage = [
-          Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),
-        ]
-        records.add(Labels(pairs + stage), [.downtimeStage: time.nanoseconds])
-      }
+      let own = kind.map { labels.adding(.operation, $0) } ?? labels
+      add(meter, as: .unserved, stages: .downtimeStage, own, to: &records)
+    }
+  }
+
+  private func add(
+    _ meter: OutageMeter, as metric: Metric, stages: Metric, _ labels: Labels,
+    to records: inout RunRecords
+  ) {
+    records.add(labels, [metric: meter.downtime.nanoseconds])
+    if labels[.operation] != nil { records.addDowntime(metric, labels, meter.gaps) }
+    records.markUnrecovered(metric, labels, age: meter.unrecovered)
+    if meter.unrecovered > .zero, let stage = meter.stages.finalStage {
+      records.markStillBlocked(stages, labels.with(kind: stage.rawValue))
+    }
+    assert(
+      meter.stages.total.reduce(.zero) { $0 + $1.time } == meter.downtime,
+      "the stages of a downtime must add up to it")
+    let members = meter.gaps.isEmpty ? [] : plan.qualifiedMemberNames
+    for (wait, time) in meter.stages.total {
+      let own = labels.with(kind: wait.stage.rawValue).adding(.to, members[wait.member.number])
+      records.count(stages, own, time.nanoseconds)
+      guard metric == .kindDowntime else { continue }
+      records.count(stages, own, time.nanoseconds, in: RunPart(wait.position.phase, wait.position))
     }
   }
 }

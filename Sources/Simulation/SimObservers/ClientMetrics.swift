@@ -26,6 +26,8 @@ struct ClientMetrics: Sendable {
     var parts: PartHistogram = PartHistogram()
     var deciders: MemberTally = MemberTally()
     var leaders: MemberTally = MemberTally()
+    /// The members that took the requests.
+    var servers: MemberTally = MemberTally()
   }
 
   /// The measurements of one load in one phase of the run.
@@ -46,14 +48,14 @@ struct ClientMetrics: Sendable {
     let region: Int
     /// The time from which the load starts no further operations.
     let stop: SimTime
-    /// False for lease holders beside writers, whose outage their open streams would hide.
-    let countsByKind: Bool
+    /// The cluster that its lookups name, or else `cluster`.
+    let target: ClusterID
     /// The counts by index in `Windows.all`.
     var counts: [Counts]
     /// The latencies by index in `Windows.all`, then in `latencyMetrics`. Those of the whole run
     /// stay empty, because they are the sum over the phases.
     var windowLatencies: [[Histogram]]
-    var phases: [PhaseMeasurements] = RunPhase.allCases.map { _ in PhaseMeasurements() }
+    var parts: ByRunPart<PhaseMeasurements> = ByRunPart(PhaseMeasurements())
   }
 
   static let latencyMetrics: [Metric] = [
@@ -66,6 +68,8 @@ struct ClientMetrics: Sendable {
   @Indirect var plan: Plan
   let windows: Windows
   var phases: PhaseTracker
+  /// A copy of the engine's periods.
+  var periods: PeriodLog = PeriodLog()
   var series: StepSeries
   var failures: FailureDiagnosis
   private(set) var measuredFrom: SimTime
@@ -94,7 +98,7 @@ struct ClientMetrics: Sendable {
         LoadMeasurements(
           cluster: cluster, region: load.region,
           stop: load.during.map { .zero + $0.end } ?? .distantFuture,
-          countsByKind: !plan.holdsLeasesBesideWriters(load),
+          target: load.endpointsIn.map { ClusterID($0) } ?? cluster,
           counts: windows.all.map { _ in Counts() },
           windowLatencies: windows.all.map { _ in PhaseMeasurements().latencies })
       })
@@ -120,13 +124,41 @@ struct ClientMetrics: Sendable {
     }
   }
 
+  /// Changes the meters that count the requests of `kind` from `load`.
+  @inline(__always) private mutating func updateOutages(
+    of load: LoadIndex, _ kind: LoadPlan.Operation, _ change: (inout OutageMeter) -> Void
+  ) {
+    let region = loads[load].region
+    outages[loads[load].cluster][region].updatePooled(kind, change)
+    guard let own = RegionOutages.meterIndex(of: kind) else { return }
+    change(&outages[loads[load].target][region].meters[own])
+  }
+
+  /// Returns the part of the run for a sample that is taken at `time`, or that began then.
+  func part(at time: SimTime) -> RunPart {
+    RunPart(phases.current, periods.position(ofWorkDueAt: time))
+  }
+
+  /// Returns the period of a request that has ended. An outage that outlasts its fault keeps its
+  /// failures, and the answers that it has only delayed count for no later time.
+  private func position(of request: Operation, succeeded: Bool, at now: SimTime) -> PeriodPosition {
+    let own = periods.position(ofWorkDueAt: request.intended)
+    if case .outside = own { return own }
+    let (target, region) = (loads[request.load].target, loads[request.load].region)
+    guard let meter = RegionOutages.meterIndex(of: request.kind),
+      let outage = outages[target][region].meters[meter].positionOfOutage(
+        at: request.intended, now: now),
+      case .during = outage, outage != own
+    else { return own }
+    return succeeded ? .outside : outage
+  }
+
   mutating func recordOffer(_ request: RequestSnapshot, at now: SimTime) {
     let (load, slot) = (request.load, Int(request.id.slot))
     updateCounts(load, at: now) { $0.offered += 1 }
     // A lease or a watch goes on after its load has stopped starting new ones.
     let stop = now < loads[load].stop ? loads[load].stop : .distantFuture
-    outages[loads[load].cluster][loads[load].region].recordOffer(
-      request, byKind: loads[load].countsByKind, at: now, until: stop)
+    updateOutages(of: load, request.kind) { $0.recordOffer(request, at: now, until: stop) }
     while offeredIn.count <= slot { offeredIn.append(.normal) }
     offeredIn[slot] = phases.recordOffer(of: load, at: now)
   }
@@ -136,24 +168,21 @@ struct ClientMetrics: Sendable {
     _ engine: Engine
   ) {
     let (load, now, isRead) = (operation.load, engine.now, operation.kind.isRead)
-    let (cluster, region, latency) = (
-      loads[load].cluster, loads[load].region, now - operation.intended
-    )
+    let (region, latency) = (loads[load].region, now - operation.intended)
     if succeeded {
-      outages[cluster][region].recordSuccess(
-        isRead: isRead, byKind: loads[load].countsByKind, at: now, latency: latency)
+      updateOutages(of: load, operation.kind) { $0.recordSuccess(at: now, latency: latency) }
       updateCounts(load, at: now) {
         $0.completed += 1
         if !isRead { $0.completedWrites += 1 }
       }
     } else {
-      outages[cluster][region].recordFailure(id, operation)
+      updateOutages(of: load, operation.kind) { $0.recordFailure(id, operation, at: now) }
     }
     guard operation.isMeasured else { return }
-    let phase = countOutcome(id, operation, latency: latency, succeeded: succeeded).index
+    let part = countOutcome(id, operation, latency: latency, succeeded: succeeded)
     guard succeeded else { return }
     let (metric, attribution) = operation.kind.metrics
-    loads[load].phases[phase].latencies[metric].record(latency.nanoseconds)
+    loads[load].parts[part].latencies[metric].record(latency.nanoseconds)
     for window in 1..<windows.all.count where windows.contain(operation.intended, window) {
       loads[load].windowLatencies[window][metric].record(latency.nanoseconds)
     }
@@ -171,36 +200,39 @@ struct ClientMetrics: Sendable {
         current.map { engine.members[$0].id } ?? .none, operation.times.read.decider
       )
     }
-    loads[load].phases[phase].breakdowns[attribution].record(
-      latencyParts: parts, total: latency, leader: leader, quorumCompletedBy: decider)
+    loads[load].parts[part].breakdowns[attribution].record(
+      latencyParts: parts, total: latency, server: server, leader: leader,
+      quorumCompletedBy: decider)
   }
 
-  /// Counts a measured operation that has ended, and returns the phase to which it belongs.
+  /// Counts a measured operation that has ended, and returns the part of the run to which it belongs.
   private mutating func countOutcome(
     _ id: OperationID, _ operation: Operation, latency: SimDuration, succeeded: Bool
-  ) -> RunPhase {
+  ) -> RunPart {
     let (load, due, error) = (operation.load, operation.intended, operation.failure ?? .unanswered)
     let phase = phases.recordEnd(
       of: load, due: due, offeredIn: offeredIn[Int(id.slot)], latency: latency, succeeded: succeeded
     )
+    let part = RunPart(phase, position(of: operation, succeeded: succeeded, at: due + latency))
     availability[loads[load].region].finished(due, succeeded: succeeded)
     if succeeded {
-      loads[load].phases[phase.index].counts.succeeded += 1
+      loads[load].parts[part].counts.succeeded += 1
       updateCounts(load, at: due) { $0.succeeded += 1 }
     } else {
-      loads[load].phases[phase.index].counts.failed += 1
+      loads[load].parts[part].counts.failed += 1
+      loads[load].parts[part].counts.errors[error, default: 0] += 1
       series.recordFailure(due: operation.intended, in: loads[load].region)
       updateCounts(load, at: due) { $0.failed += 1 }
       recordError(error, of: load, at: due)
-      failures.record(operation, endedAt: due + latency, in: phase)
+      failures.record(operation, endedAt: due + latency, in: part)
     }
-    return phase
+    return part
   }
 
   /// Counts writes that were not simulated as successes. They have no latency.
   mutating func recordSkippedWrites(_ count: Int64, of load: LoadIndex, at now: SimTime) {
     guard now >= measuredFrom else { return }
-    loads[load].phases[phases.current.index].counts.succeeded += count
+    loads[load].parts[part(at: now)].counts.succeeded += count
     updateCounts(load, at: now) {
       ($0.offered, $0.succeeded) = ($0.offered + count, $0.succeeded + count)
       ($0.completed, $0.completedWrites) = ($0.completed + count, $0.completedWrites + count)
@@ -217,11 +249,11 @@ struct ClientMetrics: Sendable {
 
   /// Records the latency `parts` of an event that a watcher of `load` has received.
   mutating func recordWatchEvent(
-    of load: LoadIndex, _ parts: [Int64], latency: SimDuration, _ commit: CommitTrace
+    of load: LoadIndex, _ parts: [Int64], due: SimTime, at now: SimTime, _ commit: CommitTrace
   ) {
-    loads[load].phases[phases.current.index].breakdowns[Attribution.Operation.watch.index]
+    loads[load].parts[part(at: due)].breakdowns[Attribution.Operation.watch.index]
       .record(
-        latencyParts: parts, total: latency, leader: commit.leader,
+        latencyParts: parts, total: now - due, server: .none, leader: commit.leader,
         quorumCompletedBy: commit.decider)
   }
 
@@ -237,7 +269,9 @@ struct ClientMetrics: Sendable {
     let region = loads[load].region
     let (total, since) = absences[region]
     if isLost {
-      outages[loads[load].cluster][region].endGaps(at: now)
+      for cluster in [loads[load].cluster, loads[load].target] {
+        outages[cluster][region].endGaps(at: now)
+      }
       absences[region] = (total ?? .zero, since ?? now)
     } else if let since {
       absences[region] = ((total ?? .zero) + max(.zero, now - max(since, measuredFrom)), nil)
@@ -260,7 +294,8 @@ struct ClientMetrics: Sendable {
           _ = countOutcome(id, operation, latency: end - operation.intended, succeeded: false)
         } else {
           let phase = phases.phase(due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
-          loads[load].phases[phase.index].counts.pending += 1
+          let part = RunPart(phase, periods.position(ofWorkDueAt: operation.intended))
+          loads[load].parts[part].counts.pending += 1
           updateCounts(load, at: operation.intended) { $0.pending += 1 }
         }
       }
@@ -268,29 +303,22 @@ struct ClientMetrics: Sendable {
     phases.finish(at: end)
     for load in loads.indices {
       setLost(false, load, at: end)
-      outages[loads[load].cluster][loads[load].region].finish(at: end)
-    }
-  }
-}
-
-extension Plan {
-  fileprivate func holdsLeasesBesideWriters(_ load: LoadPlan) -> Bool {
-    guard load.mix.contains(where: { $0.operation == .lease }) else { return false }
-    return loads.contains { other in
-      other.region == load.region && other.target == load.target && other.during == nil
-        && other.mix.contains(where: \.operation.changesObjects)
+      for cluster in [loads[load].cluster, loads[load].target] {
+        outages[cluster][loads[load].region].finish(at: end)
+      }
     }
   }
 }
 
 extension ClientMetrics.LatencyBreakdown {
   fileprivate mutating func record(
-    latencyParts parts: [Int64], total latency: SimDuration, leader: MemberID,
+    latencyParts parts: [Int64], total latency: SimDuration, server: MemberID, leader: MemberID,
     quorumCompletedBy decider: MemberID
   ) {
     self.parts.record(parts, latency: latency.nanoseconds)
     deciders.add(decider)
     leaders.add(leader)
+    servers.add(server)
   }
 }
 

@@ -29,8 +29,20 @@ struct ClusterMetrics: Sendable {
     var countsLeaderless: Bool = false
     var election: ElectionTracker = ElectionTracker()
     var recovery: RecoveryMeter
-    /// The durations of fsyncs and backend commits, by region.
+    /// The durations of fsyncs and backend commits, by region. The fsyncs are those since the
+    /// last call of `closePeriod`.
     var disks: [(syncs: Histogram, commits: Histogram)]
+    /// The `totals` at that call.
+    var closedTotals: [(metric: Metric, value: Int64)] = []
+
+    func totals(at now: SimTime) -> [(metric: Metric, value: Int64)] {
+      let ongoing = countsLeaderless ? now - (leaderlessSince ?? now) : .zero
+      return [
+        (.elections, max(0, elections - 1)), (.leaderChanges, leaderChanges),
+        (.stepDowns, stepDowns), (.preVotes, preVotes), (.candidacies, candidacies),
+        (.leaderless, (leaderless + ongoing).nanoseconds),
+      ]
+    }
   }
 
   private var clusters: IndexedTable<ClusterID, ClusterMeasurements>
@@ -57,6 +69,9 @@ struct ClusterMetrics: Sendable {
 
   /// Returns what `cluster` is waiting for while it has a quorum but no leader.
   func electionStage(of cluster: ClusterID) -> DowntimeStage { clusters[cluster].election.stage }
+
+  /// Returns whether the member to which the leader of `cluster` hands over is campaigning.
+  func isTransferring(_ cluster: ClusterID) -> Bool { clusters[cluster].election.isTransferring }
 
   /// Returns the member of `group` that has led longest, or its first member.
   func longestServingLeader(of group: Group) -> MemberIndex {
@@ -143,11 +158,33 @@ struct ClusterMetrics: Sendable {
     clusters[cluster].leaderless += now - since
   }
 
+  /// Records the elections and fsyncs since the last call as those of `period`, if there is one.
+  mutating func closePeriod(
+    _ period: Int?, at now: SimTime, _ plan: Plan, into records: inout RunRecords
+  ) {
+    for id in clusters.indices {
+      let totals = clusters[id].totals(at: now)
+      for (total, earlier) in zip(totals, clusters[id].closedTotals) {
+        guard let period, total.value > earlier.value else { continue }
+        records[period: period].count(
+          total.metric, plan.labels(cluster: id), total.value - earlier.value)
+      }
+      clusters[id].closedTotals = totals
+      for (region, disk) in clusters[id].disks.enumerated() where disk.syncs.count > 0 {
+        let labels = plan.labels(cluster: id, region: region)
+        records.merge(.walFsync, labels, disk.syncs)
+        if let period { records[period: period].merge(.walFsync, labels, disk.syncs) }
+        clusters[id].disks[region].syncs = Histogram()
+      }
+    }
+  }
+
   /// Closes the periods that last until `end`, and adds the metrics of all clusters.
   mutating func finish(
     at end: SimTime, _ engine: Engine, into records: inout RunRecords
   ) {
     let plan = engine.plan
+    closePeriod(engine.disruptions.periods.latest, at: end, plan, into: &records)
     for id in clusters.indices {
       setLeader(nil, of: id, at: end)
       if !clusters[id].countsLeaderless {
@@ -177,7 +214,6 @@ struct ClusterMetrics: Sendable {
         records.count(.led, labels, timeAsLeader[member].nanoseconds)
       }
       for (region, disk) in cluster.disks.enumerated() {
-        records.add(.walFsync, plan.labels(cluster: id, region: region), disk.syncs)
         records.add(.backendCommit, plan.labels(cluster: id, region: region), disk.commits)
       }
       guard cluster.recovery.happened else { continue }

@@ -13,7 +13,10 @@ struct FederationMetrics: Sendable {
   /// The replication lag by window, and then by source region * region count + target region. That
   /// of the whole run stays empty, because it is the sum over the phases.
   private var lag: [[Histogram]]
-  private var lagByPhase: [[Histogram]]
+  private var lagByPeriod: [LagByPeriod]
+  var outages: ClusterOutages = ClusterOutages()
+  /// The period of the change that was recorded last.
+  private var periodOfLastChange: Int?
   private(set) var longestLag: LongestDelays
   private(set) var lagCauses: LagSampler?
   /// The fault to which impact without a fault of its own is attributed; nil before the first.
@@ -27,7 +30,7 @@ struct FederationMetrics: Sendable {
     (windows, regionCount) = (Windows(plan, of: .syncLag), plan.regions.count)
     let pairs = Array(repeating: Histogram(), count: regionCount * regionCount)
     lag = Array(repeating: pairs, count: windows.all.count)
-    lagByPhase = RunPhase.allCases.map { _ in pairs }
+    lagByPeriod = Array(repeating: LagByPeriod(), count: plan.federation == nil ? 0 : pairs.count)
     longestLag = LongestDelays(plan)
   }
 
@@ -40,9 +43,11 @@ struct FederationMetrics: Sendable {
 
   mutating func consume(_ observation: FederationObservation, _ engine: Engine) {
     switch observation {
-    case .replicated(let from, let to, let duration, let acknowledged):
-      let phase = engine.phase(ofRequestFrom: acknowledged)
-      lagByPhase[phase.index][from * regionCount + to].record(duration.nanoseconds)
+    case .replicated(let from, let to, let duration, let acknowledged, let link):
+      let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
+      periodOfLastChange = lagByPeriod[from * regionCount + to].record(
+        duration, madeAt: acknowledged, downtime: downtime,
+        in: engine.disruptions.part(ofRequestFrom: acknowledged))
       for window in 1..<windows.all.count where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
@@ -77,29 +82,28 @@ struct FederationMetrics: Sendable {
     }
     lagCauses?.sample(
       federation.transport, federation.replication.ledger,
-      in: context.engine.phase(ofRequestFrom: context.now), context.engine)
+      in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)
   }
 
-  /// Records that a change which was made at `time` is still missing when the run ends.
+  /// Records that the last change, which was made at `time`, is still missing when the run ends.
   func markMissing(
     _ labels: Labels, madeAt time: SimTime, age: SimDuration, in records: inout RunRecords
   ) {
+    if let period = periodOfLastChange {
+      records[period: period].markUnrecovered(.syncLag, .none, age: age)
+    }
     for window in windows.all.indices where windows.contain(time, window) {
       records.markCutShort(.syncLag, labels, age: age, window: windows.all[window])
     }
   }
 
-  func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
+  func addMetrics(until end: SimTime, _ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(context.engine.plan, to: &records)
-    for pair in 0..<regionCount * regionCount {
+    outages.addMetrics(until: end, context.engine, to: &records)
+    for pair in lagByPeriod.indices {
       let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
-      var whole = Histogram()
-      for (phase, pairs) in zip(RunPhase.allCases, lagByPhase) {
-        records.add(.syncLag, plan.labels(from: from, to: to), pairs[pair], phase: phase)
-        whole.merge(pairs[pair])
-      }
-      records.add(.syncLag, plan.labels(from: from, to: to), whole)
+      lagByPeriod[pair].addMetrics(plan.labels(from: from, to: to), to: &records)
       for (window, pairs) in zip(windows.all, lag).dropFirst() {
         records.add(.syncLag, plan.labels(from: from, to: to), pairs[pair], window: window)
       }

@@ -35,9 +35,8 @@ public struct Observers: Sendable {
   private var discovery: DiscoveryObserver?
   /// The index from which the loads are the clients of steps.
   private let firstClientOfSteps: Int
-  /// The phase to which a stale read belongs now, kept here because reading it would copy the
-  /// engine.
-  private var phaseOfReads: RunPhase = .normal
+  /// A copy of `Engine.disruptions`, because reading that for each request would copy the engine.
+  @Indirect private var disruptions: Disruptions
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
@@ -49,6 +48,7 @@ public struct Observers: Sendable {
 
   public init(_ context: ClientContext) {
     let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
+    disruptions = context.engine.disruptions
     clusters = ClusterMetrics(context.engine)
     clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
     outages = OutageMetrics(plan)
@@ -90,7 +90,7 @@ public struct Observers: Sendable {
     case .clientsLost(let load): clients.setLost(true, load, at: now)
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
     case .read(_, let staleness, _, let from, let to):
-      reads.recordRead(staleness, from: from, to: to, in: phaseOfReads)
+      reads.recordRead(staleness, from: from, to: to, in: disruptions.part(ofRequestFrom: now))
       if from != to, context.isFederated {
         clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
       }
@@ -136,10 +136,13 @@ public struct Observers: Sendable {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
     if traced != nil { recordForTrace(observation) }
-    if isClosing { markUnrecovered(observation, engine.plan) }
+    defer { if isClosing { markUnrecovered(observation, engine.plan) } }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
-    case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
+    case .roleChanged: hasStateChanged = true
+    case .reachableLeaderChanged(let cluster, _):
+      hasStateChanged = true
+      if engine.plan.federation != nil { federation.outages.update(cluster, engine) }
     case .disruptionBegan(let isTemporary):
       if clients.phases.current == .normal {
         addTrafficOfNormalOperation(engine)
@@ -148,14 +151,26 @@ public struct Observers: Sendable {
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
       hubRollouts?.observer.recordDisruption()
-      phaseOfReads = engine.phase(ofRequestFrom: engine.now)
+      updatePeriods(engine)
     case .disruptionEnded:
       clients.phases.endDisruption(at: engine.now)
-      phaseOfReads = engine.phase(ofRequestFrom: engine.now)
-    case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
+      updatePeriods(engine)
+    case .count(let metric, let labels, let amount):
+      records.count(metric, labels, amount)
+      if let period = clients.periods.latest, metric == .keepAliveTimeouts {
+        records[period: period].count(metric, labels, amount)
+      }
+    case .countInPeriod(let metric, let labels, let amount, let position):
+      records.count(metric, labels, amount, at: position)
     case .countInPhase(let metric, let labels, let amount, let phase):
       records.count(metric, labels, amount, phase: phase)
-    case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
+    case .sample(let metric, let labels, let value):
+      records.sample(metric, labels, value)
+      if let period = clients.periods.latest,
+        metric == .retransmissionWait || metric == .disconnected
+      {
+        records[period: period].sample(metric, labels, value)
+      }
     case .timeline(let event):
       records.addToTimeline(event)
       if event.fault >= 0 { hasStateChanged = true }
@@ -174,6 +189,19 @@ public struct Observers: Sendable {
     }
   }
 
+  /// Takes over the engine's periods after a fault or a step has begun or ended.
+  private mutating func updatePeriods(_ engine: Engine) {
+    disruptions = engine.disruptions
+    if disruptions.periods.latest != clients.periods.latest {
+      clusters.closePeriod(clients.periods.latest, at: engine.now, engine.plan, into: &records)
+    }
+    clients.periods = disruptions.periods
+    clients.failures.period = disruptions.periods.latest
+    guard engine.plan.federation != nil else { return }
+    // A cluster that has no leader can lose its quorum without any other observation.
+    for cluster in engine.groups.indices { federation.outages.update(cluster, engine) }
+  }
+
   @inline(never) private mutating func traceMeasurements(of cluster: Int) {
     for event in kubernetes[cluster].recorder.traced ?? [] { trace(event) }
     kubernetes[cluster].recorder.traced = []
@@ -187,7 +215,7 @@ public struct Observers: Sendable {
       records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
     case .count(.stepsFailed, let labels, 1...): records.markCutShort(.stepTime, labels, age: .zero)
     case .custom(let observation as FederationObservation):
-      if case .replicated(let from, let to, let age, let made) = observation {
+      if case .replicated(let from, let to, let age, let made, _) = observation {
         federation.markMissing(
           plan.labels(from: from, to: to), madeAt: made, age: age, in: &records)
         guard age >= OutageMeter.shortestOutage else { return }
@@ -231,9 +259,9 @@ public struct Observers: Sendable {
     let load = clients.loads[range.load]
     let labels = engine.plan.labels(cluster: load.cluster, region: load.region)
       .adding(.operation, range.kind.isSerializableRead ? "serializableRead" : "read")
-    for phase in [nil, clients.phases.current] {
-      records.sample(.rangeTime, labels, range.times.responseWork.nanoseconds, phase: phase)
-    }
+    let time = range.times.responseWork.nanoseconds
+    records.sample(.rangeTime, labels, time)
+    records.sample(.rangeTime, labels, time, in: clients.part(at: range.intended))
   }
 
   public func isSampleDue(at now: SimTime) -> Bool { hasStateChanged || now >= nextSample }
@@ -279,7 +307,7 @@ public struct Observers: Sendable {
     outages?.addMetrics(plan, clients, to: &records)
     reads.addMetrics(plan, at: end, to: &records)
     queues.addMetrics(plan, to: &records)
-    federation.addMetrics(context, to: &records)
+    federation.addMetrics(until: end, context, to: &records)
     clients.addMetrics(until: end, leaderTrouble: clusters.withLeaderTrouble, to: &records)
     let callSeries =
       (calls?.finish(at: end, plan, into: &records) ?? [])
@@ -300,7 +328,9 @@ public struct Observers: Sendable {
     result.services = discovery?.histories(plan) ?? []
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
-    result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)
+    clients.addMetricsOfParts(to: &records)
+    result.periods = clients.periods.results(until: end, records, attributor, plan)
+    result.phased = records.sortedMetrics(ofPhases: true)
     result.phasedAttributions = RunPhase.allCases.flatMap { attributor.attributions(in: $0) }
     return result
   }

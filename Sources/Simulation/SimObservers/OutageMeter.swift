@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimSimClients
+import FedsimSimEngine
 import FedsimSimKernel
 
 /// Measures the gaps in which requests were offered in a region and none succeeded.
@@ -26,7 +27,26 @@ struct OutageMeter: Sendable {
   /// The request that was offered last.
   private(set) var newest: RequestSnapshot?
 
-  init(from start: SimTime) { lastSuccess = start }
+  /// Where the current gap began, and where the latest outage did.
+  private var position: PeriodPosition = .outside
+  private var lastPosition: PeriodPosition = .outside
+  /// Whether a request has failed in the current gap.
+  private var hasFailure: Bool = false
+  /// The length of the latest gap that was only a slow answer.
+  private var slowAnswer: SimDuration = .zero
+  /// Whether it measures `Metric.kindDowntime`, which tells slow answers from failures.
+  private let isOfOneKind: Bool
+
+  init(from start: SimTime, isOfOneKind: Bool = false) {
+    (lastSuccess, self.isOfOneKind) = (start, isOfOneKind)
+  }
+
+  /// Returns where the outage began that was in progress at `time`; nil if there was none.
+  func positionOfOutage(at time: SimTime, now: SimTime) -> PeriodPosition? {
+    if let gapStart, gapStart <= time { return now - gapStart >= threshold ? position : nil }
+    guard let last = gaps.last else { return nil }
+    return last.from <= time.nanoseconds && time.nanoseconds < last.to ? lastPosition : nil
+  }
 
   /// The shortest gap that counts as an outage for clients with this latency.
   var threshold: SimDuration { max(Self.shortestOutage, typicalLatency * 3) }
@@ -47,18 +67,24 @@ struct OutageMeter: Sendable {
     newest = request
   }
 
-  mutating func recordFailure(_ id: OperationID, _ operation: Operation) {
-    if newest?.id == id { newest = RequestSnapshot(id, operation) }
+  mutating func recordFailure(_ id: OperationID, _ operation: Operation, at now: SimTime) {
+    if firstOffer != nil { hasFailure = true }
+    guard newest?.id == id else { return }
+    newest = RequestSnapshot(id, operation)
+    guard isOfOneKind, now < activeUntil else { return }
+    stages.recordFailure(ofRequestSentAt: operation.times.sent, now: now)
   }
 
   /// Attributes the current gap to `wait` from `now` on.
-  mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime) {
-    if let gapStart, now < activeUntil { stages.enter(wait, at: now, gapStart: gapStart) }
+  mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime, _ periods: PeriodLog) {
+    guard let gapStart, now < activeUntil else { return }
+    stages.enter(wait, at: now, gapStart: gapStart)
+    position = periods.position(ofOutageFrom: gapStart, to: now)
   }
 
   mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
     if typicalLatency == .zero { typicalLatency = latency }
-    endGap(at: time)
+    endGap(at: time, isAnswered: true)
     lastSuccess = time
     guard latency != typicalLatency else { return }
     let step = SimDuration(nanoseconds: typicalLatency.nanoseconds / 32 + 1)
@@ -74,48 +100,27 @@ struct OutageMeter: Sendable {
 
   /// Ends the current gap, if there is one, and counts it as an outage if it is long enough. An
   /// outage ends with its loads at the latest.
-  mutating func endGap(at time: SimTime) {
+  mutating func endGap(at time: SimTime, isAnswered: Bool = false) {
     guard let gapStart else { return }
     let time = min(time, activeUntil)
     let gap = time - gapStart
     (longestGap, firstOffer) = (max(longestGap, gap), nil)
+    defer { (hasFailure, position) = (false, .outside) }
     guard gap >= threshold, let member = newest?.member else { return stages.discard() }
+    if isAnswered || gap < slowAnswer * 3, isMereLatency(gap, until: time) {
+      slowAnswer = gap
+      return stages.discard()
+    }
+    lastPosition = position
     downtime += gap
     gaps.append(.init(from: gapStart.nanoseconds, to: time.nanoseconds))
-    stages.count(from: gapStart, to: time, fallback: .init(stage: .slowRequests, member: member))
-  }
-}
-
-/// The outages of one region's clients: of their reads, of their writes, and of both together.
-struct RegionOutages: Sendable {
-  /// The meters of reads, writes and all operations, in that order.
-  var meters: [OutageMeter]
-
-  var reads: OutageMeter { meters[0] }
-  var writes: OutageMeter { meters[1] }
-  var all: OutageMeter { meters[2] }
-
-  init(from start: SimTime) { meters = Array(repeating: OutageMeter(from: start), count: 3) }
-
-  /// A request that is not counted `byKind` is neither a read nor a write.
-  mutating func recordOffer(
-    _ request: RequestSnapshot, byKind: Bool, at time: SimTime, until stop: SimTime
-  ) {
-    if byKind { meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time, until: stop) }
-    meters[2].recordOffer(request, at: time, until: stop)
+    stages.count(
+      from: gapStart, to: time, fallback: .init(stage: .slowRequests, member: member), at: position)
   }
 
-  mutating func recordFailure(_ id: OperationID, _ operation: Operation) {
-    for i in meters.indices { meters[i].recordFailure(id, operation) }
+  /// Returns whether a fault has only slowed down the requests of the current gap.
+  private func isMereLatency(_ gap: SimDuration, until end: SimTime) -> Bool {
+    guard isOfOneKind, !hasFailure, case .during = position else { return false }
+    return stages.obstructedTime(until: end) * 2 < gap
   }
-
-  mutating func recordSuccess(isRead: Bool, byKind: Bool, at time: SimTime, latency: SimDuration) {
-    if byKind { meters[isRead ? 0 : 1].recordSuccess(at: time, latency: latency) }
-    meters[2].recordSuccess(at: time, latency: latency)
-  }
-
-  /// Ends the current gaps because the clients are lost.
-  mutating func endGaps(at time: SimTime) { for i in meters.indices { meters[i].endGap(at: time) } }
-
-  mutating func finish(at end: SimTime) { for i in meters.indices { meters[i].finish(at: end) } }
 }

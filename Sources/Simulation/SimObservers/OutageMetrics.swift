@@ -42,7 +42,7 @@ struct OutageMetrics: Sendable {
   }
 
   mutating func consume(_ observation: FederationObservation) {
-    guard case .replicated(let from, let to, let duration, let acknowledged) = observation,
+    guard case .replicated(let from, let to, let duration, let acknowledged, _) = observation,
       steadyState.contains(acknowledged.nanoseconds)
     else { return }
     lag[from * regionCount + to, default: Histogram()].record(duration.nanoseconds)
@@ -61,7 +61,7 @@ struct OutageMetrics: Sendable {
           .outageLostClusters: own.map { losses[$0].clusters }.max(),
         ])
       for region in plan.regions.indices {
-        let meters = clients.outages.flatMap { [$0[region].reads, $0[region].writes] }
+        let meters = clients.outages.flatMap { $0[region].directions }
         let times = own.filter { isTested[$0 * regionCount + region] }.flatMap { outage in
           meters.map { $0.downtime(during: outages[outage].window) }
         }

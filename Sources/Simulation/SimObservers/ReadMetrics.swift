@@ -31,8 +31,8 @@ struct ReadMetrics: Sendable {
 
   /// The measurements of the clients in one region.
   private struct RegionReadMeasurements: Sendable {
-    /// The age of reads by the object's region * the number of phases + their phase.
-    var ages: [Histogram]
+    /// The age of reads by the object's region.
+    var ages: [ByRunPart<Histogram>]
     /// The number of versions that reads lacked, by the object's region.
     var versions: [Histogram]
     var staleReads: Int64 = 0
@@ -42,19 +42,17 @@ struct ReadMetrics: Sendable {
     var calls: DeadEndpointCounts = DeadEndpointCounts()
   }
 
-  private static var phaseCount: Int { RunPhase.after.index + 1 }
-
   private var regions: [RegionReadMeasurements]
 
   init(regionCount: Int) {
     let reader = RegionReadMeasurements(
-      ages: Array(repeating: Histogram(), count: regionCount * Self.phaseCount),
+      ages: Array(repeating: ByRunPart(), count: regionCount),
       versions: Array(repeating: Histogram(), count: regionCount))
     regions = Array(repeating: reader, count: regionCount)
   }
 
-  mutating func recordRead(_ staleness: Staleness, from: Int, to: Int, in phase: RunPhase) {
-    regions[to].ages[from * Self.phaseCount + phase.index].record(staleness.age.nanoseconds)
+  mutating func recordRead(_ staleness: Staleness, from: Int, to: Int, in part: RunPart) {
+    regions[to].ages[from][part].record(staleness.age.nanoseconds)
     regions[to].versions[from].record(Int64(staleness.versionsBehind))
     if staleness.age > .zero { regions[to].staleReads += 1 }
   }
@@ -73,13 +71,8 @@ struct ReadMetrics: Sendable {
     for (to, reader) in regions.enumerated() {
       for (from, versions) in reader.versions.enumerated() where versions.count > 0 {
         let labels = plan.labels(from: from, to: to)
-        var whole = Histogram()
-        for phase in RunPhase.allCases {
-          let ages = reader.ages[from * Self.phaseCount + phase.index]
-          records.add(.staleness, labels, ages, phase: phase)
-          whole.merge(ages)
-        }
-        records.add(.staleness, labels, whole)
+        records.addParts(.staleness, labels, reader.ages[from])
+        records.add(.staleness, labels, reader.ages[from].whole)
         records.add(.versionsBehind, labels, versions)
       }
       let count = reader.versions.reduce(0) { $0 + $1.count }

@@ -17,8 +17,10 @@ struct CauseEvidence {
     var named = causes.card.harms.map { (row: $0, cause: causes.reason(for: $0)?.cause) }
     for found in causes.allBreakdowns {
       named += found.parts.filter { $0.amount >= found.total / 5 }.map { (found.row, $0.cause) }
-      if [.apiDowntime, .callDowntime].contains(found.row), found.unit == .nanoseconds {
-        let recorded = [Metric.unserved, .apiDowntime, .callDowntime].flatMap(
+      if [.apiDowntime, .callDowntime].contains(found.row), found.unit == .nanoseconds,
+        found.figure?.phase == nil
+      {
+        let recorded = [Metric.kindDowntime, .apiDowntime, .callDowntime].flatMap(
           outcome.wholeRunRecords)
         XCTAssertTrue(
           recorded.contains { abs($0.scalar - found.total) <= found.total / 50 },

@@ -4,11 +4,14 @@ import XCTest
 
 /// What `fedsim run` says about one scenario, in the terminal and in its result file.
 struct PrintedReport: Decodable {
+  struct Period: Decodable { let faults: [Int] }
+
   struct Cell: Decodable {
     let id: String
     let status: String
     let unit: String
     let value: Int64?
+    let worstPeriod: Period?
   }
 
   struct Cause: Decodable {
@@ -23,6 +26,8 @@ struct PrintedReport: Decodable {
     let unit: String
     let main: Int
     let sentence: String
+    let kind: String
+    let period: Period?
     let parts: [Part]
 
     var total: Int64 { parts.reduce(0) { $0 + $1.amount } }

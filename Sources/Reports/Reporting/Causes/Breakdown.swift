@@ -20,6 +20,8 @@ package struct Breakdown {
     /// What is measured, which stays the same when another period has another cause for it.
     var component: RootCause.Identity
 
+    /// The period that has most of it, if the parts of the breakdown are from several.
+    var period: FaultPeriod?
     var gain: Int64 { amount &- overlap }
 
     init(_ title: String, _ cause: RootCause, _ amount: Int64) {
@@ -36,6 +38,9 @@ package struct Breakdown {
 
   /// The row of the scorecard that the breakdown explains.
   package let row: ScoreRow
+  /// The figure of that row, and its period.
+  var figure: ScoreFigure?
+  var period: FaultPeriod?
   /// A clause that the total time completes, or else the noun for what is counted.
   let subject: String
   let unit: ScoreRow.Unit
@@ -60,6 +65,7 @@ package struct Breakdown {
       guard let known = merged.firstIndex(where: { $0.cause == part.cause }) else {
         return merged.append(part)
       }
+      if part.amount > merged[known].amount { merged[known].period = part.period }
       merged[known].amount &+= part.amount
       merged[known].overlap &+= part.overlap
       if merged[known].title != part.title { merged[known].title = part.cause.text }
@@ -173,16 +179,21 @@ package struct Breakdown {
 
   /// Returns the entry in the key "causes" of a result file.
   func encoded(in outcome: Outcome) -> JSONNode {
+    func period(of part: Part) -> JSONNode {
+      JSONCodec.nullable(FaultPeriod.codec).encode(part.period ?? self.period)
+    }
     let all = parts.enumerated().map { index, part -> JSONNode in
       [
         "cause": .string(part.cause.text),
         "setting": .string((index == main ? cause : part.cause).setting(in: outcome)),
         "amount": .number(part.amount), "overlap": .number(part.overlap),
+        "kind": .string(part.cause.kind.name), "period": period(of: part),
       ]
     }
     return [
       "row": .string(row.rawValue), "unit": .string(unit.rawValue), "main": .number(main),
       "sentence": .string(sentence(in: outcome)), "parts": .array(all),
+      "kind": .string(cause.kind.name), "period": period(of: parts[main]),
     ]
   }
 

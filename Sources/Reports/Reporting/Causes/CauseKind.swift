@@ -35,6 +35,26 @@ enum CauseKind: Hashable {
   /// What requests have met, although nothing that was measured explains it.
   case timeouts, slowResponses, unexplainedTime
 
+  /// The name in JSON. A slow disk or a full database has one name, whichever classifier finds it.
+  var name: String {
+    switch self {
+    case .blocker(let kind): kind.rawValue
+    case .stage(let kind): kind.rawValue
+    case .queue(let kind): kind.rawValue
+    case .lag(let kind): kind.rawValue
+    case .call(let kind): "call.\(kind.rawValue)"
+    case .writeLoss(let kind): "writeLoss.\(kind.rawValue)"
+    case .latency(let factor): "latency.\(factor)"
+    case .leg(let leg): "leg.\(leg.rawValue)"
+    case .pod(let stage): "pod.\(stage.rawValue)"
+    case .failover(let stage): "failover.\(stage.rawValue)"
+    case .rollout(let stage): "rollout.\(stage)"
+    case .setting: "setting"
+    case .overlap: "overlap"
+    default: "\(self)"
+    }
+  }
+
   /// Whether it is only what the requests have met.
   var isSymptom: Bool { [.timeouts, .slowResponses, .unexplainedTime].contains(self) }
 }

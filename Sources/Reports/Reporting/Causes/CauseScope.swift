@@ -37,6 +37,9 @@ struct CauseScope {
 
   /// Returns the length of the period in the first run of `outcome`, in nanoseconds.
   func length(in outcome: Outcome) -> Int64 {
+    if let period = outcome.focus, phases == [.after] {
+      return (outcome.runs[0].reach(of: period).totalLength) &- period.length
+    }
     guard let phases, let faults = outcome.runs.first?.disturbances, !faults.isEmpty else {
       return outcome.duration
     }

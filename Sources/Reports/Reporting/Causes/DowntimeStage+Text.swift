@@ -30,6 +30,7 @@ extension DowntimeStage {
     case .clientRetransmission: "TCP's backoff at the clients"
     case .clientBackoff: "gRPC's backoff"
     case .gracefulStop: "a graceful stop"
+    case .handover: "a leader transfer"
     case .oldLog: "candidates with old logs"
     case .staleLeader: "a leader without a majority"
     case .unknownLeader: "no word from the leader"

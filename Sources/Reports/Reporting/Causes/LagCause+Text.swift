@@ -71,7 +71,7 @@ extension LagCause {
     case .retransmission:
       named(
         "the retransmission of lost packets",
-        outcome.faults.contains { $0.kind == .packetLoss } ? .faultLoss : .loss)
+        outcome.faultsInFocus.contains { $0.kind == .packetLoss } ? .faultLoss : .loss)
     case .transit:
       named(
         "round trips and commits on the way",
@@ -89,9 +89,7 @@ extension Outcome {
 
   /// The outage that keeps changes from being replicated, as a cause.
   fileprivate var interruptionOfReplication: RootCause {
-    if faults.map(\.kind).distinct == [.partition] {
-      return RootCause(.blocker(.partition), "the partition", .faultLength)
-    }
+    if faultsInFocus.map(\.kind).distinct == [.partition] { return .partition }
     guard hasLostCenter else {
       return RootCause(.lag(.outage), "a cluster or its agent being down or cut off", nil)
     }

@@ -17,7 +17,9 @@ struct LatencyCauses {
 
   private var phase: RunPhase { figure.phase ?? .normal }
   /// Whether the parts are those of the slowest requests, and not those of the mean.
-  private var isTail: Bool { row == .writeTail || row == .readTail }
+  private var isTail: Bool {
+    row == .writeTail || row == .readTail || row.measured?.isTail == true && phase == .after
+  }
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 
   /// Returns the parts of the mean latency in the figure's region, or those of its tail.

@@ -4,15 +4,22 @@ import FedsimStatistics
 
 // The breakdown of a federation's replication lag.
 extension MeasuredCauses {
+  /// The `kind` labels of missing copies. A period tells a partition from other outages.
+  private static let lagKinds: [String] =
+    LagCause.allCases.map(\.rawValue) + [Blocker.partition.rawValue]
+
   func lag(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     guard Overload(ofChangesIn: outcome) == nil || outcome.total(.alarms) > 0 else { return nil }
-    let transit = causeOfTransit(in: row)
-    let parts = zip(LagCause.allCases, shares(of: row, figure)).filter { $1 > 0 }.map {
-      kind, share in
-      let cause = kind == .transit ? transit : kind.cause(in: outcome)
+    let transit = causeOfTransit(in: row, figure)
+    let parts = zip(Self.lagKinds, shares(of: row, figure)).filter { $1 > 0 }.map { name, share in
+      let kind = LagCause(rawValue: name)
+      let cause = kind == .transit ? transit : kind?.cause(in: outcome) ?? .partition
       return Breakdown.Part(cause.text, cause, share)
     }
-    guard var found = Breakdown(row, "replication lag", unit: .partsPerMillion, parts) else {
+    let words = PeriodWords(outcome)
+    let subject =
+      "replication lag" + (words.isOneOfSeveral ? " " + words[figure.phase ?? .fault] : "")
+    guard var found = Breakdown(row, subject, unit: .partsPerMillion, parts) else {
       return nil
     }
     // Every change spends time in transit, so a large part that only some have explains a peak
@@ -23,19 +30,19 @@ extension MeasuredCauses {
     return found
   }
 
-  /// Returns the share of each of `LagCause.allCases` in the period and the place of `figure`.
+  /// Returns the share of each of `lagKinds` in the period and the place of `figure`.
   private func shares(of row: ScoreRow, _ figure: ScoreFigure) -> [Int64] {
     let records = row.isNormal ? [] : missingCopies(behind: row, figure)
-    let counts = LagCause.allCases.map { cause in
-      records.filter { $0.labels[.kind] == cause.rawValue }.reduce(0) { $0 &+ $1.scalar }
+    let counts = Self.lagKinds.map { cause in
+      records.filter { $0.labels[.kind] == cause }.reduce(0) { $0 &+ $1.scalar }
     }
     let total = counts.reduce(0, &+)
     if total > 0 { return counts.map { partsPerMillion($0, of: total) } }
     // Results before 0.7 have the shares only for the whole run.
-    let isDivided = outcome.hasData(.lagBy)
+    let isDivided = outcome.hasData(.lagBy) || outcome.focus != nil
     guard row.isNormal || !isDivided else { return [] }
-    return LagCause.allCases.map {
-      outcome.total(.lagShare, filter: Labels(.kind, $0.rawValue), phase: isDivided ? .normal : nil)
+    return Self.lagKinds.map {
+      outcome.total(.lagShare, filter: Labels(.kind, $0), phase: isDivided ? .normal : nil)
     }
   }
 
@@ -55,15 +62,14 @@ extension MeasuredCauses {
 
   /// Returns why changes spend their time on the way. If they take much longer in the fault than
   /// before it, a link or disk on their way that the fault has slowed down by enough is the reason.
-  private func causeOfTransit(in row: ScoreRow) -> RootCause {
+  private func causeOfTransit(in row: ScoreRow, _ figure: ScoreFigure) -> RootCause {
     let usual = LagCause.transit.cause(in: outcome)
+    let changes = [false, true].flatMap { card.harmfulChanges(in: .of(.lag, .fault, isTail: $0)) }
     guard !row.isNormal,
-      let grown = card.harms.first(where: { $0.isLag && $0.measured?.period == .fault })
+      let grown = changes.map(\.figure).first(where: { $0.filter.matches(figure.filter) })
     else { return usual }
-    let figure = card.stated(grown)
-    let least = (figure?.value ?? 0) / 20
-    let ends = [figure?.filter[.from], figure?.filter[.to]].compactMap(\.self)
-    let way = ends.count == 2 ? ends + [outcome.system?.center].compactMap(\.self) : outcome.regions
+    let least = (grown.value ?? 0) / 20
+    let way = [grown.filter[.from], grown.filter[.to], outcome.system?.center].compactMap(\.self)
     let link = Bottleneck(
       in: outcome, CauseScope(phases: [.fault], regions: way), waitingAtLeast: least
     ) { $0 == .linkDelay }

@@ -3,9 +3,18 @@ import FedsimScorecards
 
 // The breakdowns of the downtime and of the failed requests of etcd's clients.
 extension MeasuredCauses {
+  private typealias StagePart = (stage: DowntimeStage, part: Breakdown.Part)
+
   /// Returns the etcd cluster whose downtime `figure` is, since a region's clients can use several.
   func cluster(of figure: ScoreFigure) -> String? {
-    outcome.runs[figure.worstRun].wholeRunRecords(.unserved).first {
+    let run = outcome.runs[figure.worstRun]
+    if let outage = figure.outages.first {
+      return run.downtimes.first {
+        $0.metric == figure.metric && $0.labels.matches(figure.filter)
+          && $0.periods.contains(outage)
+      }?.labels[.cluster]
+    }
+    return run.wholeRunRecords(run.requestDowntime).first {
       $0.labels.matches(figure.filter) && $0.scalar == figure.value
     }?.labels[.cluster]
   }
@@ -13,7 +22,7 @@ extension MeasuredCauses {
   /// Returns the longest period of the downtime of etcd's clients; nil if the result has none.
   func longestGap(of figure: ScoreFigure) -> ExpectRule.Window? {
     let own = outcome.runs[figure.worstRun].downtimes.filter {
-      $0.metric == .unserved && $0.labels.matches(figure.filter)
+      $0.metric == figure.metric && $0.labels.matches(figure.filter)
     }
     return own.flatMap(\.periods).max { $0.to &- $0.from < $1.to &- $1.from }
   }
@@ -21,26 +30,68 @@ extension MeasuredCauses {
   func downtime(_ figure: ScoreFigure) -> Breakdown? {
     let (run, cluster) = (outcome.runs[figure.worstRun], cluster(of: figure))
     func isOwn(_ labels: Labels) -> Bool {
-      labels[.cluster] == cluster && labels[.operation] == figure.filter[.operation]
+      labels.matches(figure.filter) && labels[.cluster] == cluster
+        && labels[.operation] == figure.filter[.operation]
     }
-    let records = run.wholeRunRecords(.downtimeStage).filter {
-      $0.labels.matches(figure.filter) && isOwn($0.labels)
+    let metric = figure.metric?.stages ?? .downtimeStage
+    let stages: [StagePart]
+    if run.periods.isEmpty || metric != .kindDowntimeStage {
+      let records = run.wholeRunRecords(metric).filter { isOwn($0.labels) }
+      let phase = longestGap(of: figure).map { run.phase(at: $0.from / 2 + $0.to / 2) }
+      stages = parts(
+        ofStages: records, stageCauses(behind: records, in: phase, lasting: figure.value ?? 0))
+    } else {
+      stages = stagesByPeriod(of: figure, isOwn)
     }
-    let phase = longestGap(of: figure).map { run.phase(at: $0.from / 2 + $0.to / 2) }
-    let causes = stageCauses(behind: records, in: phase, lasting: figure.value ?? 0)
-    let stages = parts(ofStages: records, causes)
     var found = Breakdown(
-      .apiDowntime, "the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
+      .apiDowntime,
+      "\(opening(of: figure))the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
       isRecovery: true, stages.map(\.part))
-    let last = run.remainingBlockers(of: .downtimeStage, figure.filter).first(where: isOwn)
+    let last = run.remainingBlockers(of: metric, figure.filter).first(where: isOwn)
     // TCP recovers by itself, so these waits are only the end of the partition's harm.
     var passing: [DowntimeStage] = [.reconnecting, .clientRetransmission]
     if stages.contains(where: { $0.stage == .reconnecting }) {
       passing += [.unknownLeader, .catchUp]
     }
-    let blocking = stages.first { $0.stage.rawValue == last?[.kind] && !passing.contains($0.stage) }
-    found?.blame(remaining: [blocking?.part.cause])
+    let blocking = stages.last { $0.stage.rawValue == last?[.kind] && !passing.contains($0.stage) }
+    found?.blame(remaining: figure.isUnrecovered ? [blocking?.part.cause] : [])
     return found
+  }
+
+  /// Returns the words that begin a clause on an outage or a longest delay, if one of several periods
+  /// has all of it; otherwise nothing.
+  func opening(of figure: ScoreFigure) -> String {
+    guard card.periods.count > 1, let period = figure.period else { return "" }
+    let own = outcome.runs[figure.worstRun].periods.filter { $0.period.corresponds(to: period) }
+    let outages = own.flatMap(\.downtimes).flatMap(\.periods)
+    guard figure.outages.allSatisfy(outages.contains) else { return "" }
+    let beginsLater = figure.outages.first.map {
+      own.flatMap(\.period.windows).overlap(with: $0) == 0
+    }
+    return PeriodWords(outcome, period)[beginsLater == true ? .after : .fault] + ", "
+  }
+
+  /// Returns the stages of a downtime in each period, with the causes that were measured there.
+  private func stagesByPeriod(of figure: ScoreFigure, _ isOwn: (Labels) -> Bool) -> [StagePart] {
+    // A figure without a phase is the total of all periods, and of the time before them.
+    let periods: [FaultPeriod?] = figure.phase == nil ? [nil] + card.periods : [figure.period]
+    return periods.flatMap { period in
+      var part = figure
+      part.period = period
+      let run = outcome.runs[figure.worstRun]
+      let all =
+        period.map { wanted in
+          run.periods.filter { $0.period.corresponds(to: wanted) }.flatMap(\.records)
+        } ?? run.phased.filter { $0.phase == .normal }
+      let records = all.filter { $0.metric == .kindDowntimeStage && isOwn($0.labels) }
+      guard !records.isEmpty else { return [StagePart]() }
+      let length = records.reduce(0) { $0 &+ $1.scalar }
+      let causes = limited(to: part).stageCauses(
+        behind: records, in: period == nil ? .normal : nil, lasting: length)
+      var stages = parts(ofStages: records, causes)
+      for index in stages.indices { stages[index].part.period = period }
+      return stages
+    }
   }
 
   /// Returns the causes for the cluster and the clients that all of `records` have in common.
@@ -55,7 +106,7 @@ extension MeasuredCauses {
 
   /// Returns a part for each stage among the `kind` labels of `records`.
   private func parts(ofStages records: [MetricRecord], _ causes: StageCauses)
-    -> [(stage: DowntimeStage, part: Breakdown.Part)]
+    -> [StagePart]
   {
     DowntimeStage.allCases.compactMap { stage in
       let own = records.filter { $0.labels[.kind] == stage.rawValue }
@@ -67,7 +118,9 @@ extension MeasuredCauses {
 
   func failedRequests(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let isKubernetes = figure.metric == .apiFailed || figure.metric == .apiDowntime
-    let subject = "failed requests\(place(of: figure))"
+    let words = PeriodWords(outcome)
+    let subject =
+      "failed requests\(place(of: figure))\(words.isOneOfSeveral ? " " + words.during : "")"
     guard !isKubernetes else {
       // Results before 0.4 have no root causes.
       let causes = counts(of: .apiRootCauses, like: figure)
@@ -88,7 +141,12 @@ extension MeasuredCauses {
 
   /// The time for which all requests would have to fail to give the share that has failed.
   private var equivalentDowntime: Int64 {
-    (outcome.duration &- outcome.warmup) / 1_000_000 &* (card[.requestsFailed]?.value ?? 0)
+    let ofRun =
+      (outcome.duration &- outcome.warmup) / 1_000_000 &* (card[.requestsFailed]?.value ?? 0)
+    guard card.periods.count > 1, let period = outcome.focus,
+      let share = card[.requestsFailedInFault]?.value, share > 0
+    else { return ofRun }
+    return period.length / 1_000_000 &* share
   }
 
   /// Whether the downtime accounts for at least half of the failed requests.

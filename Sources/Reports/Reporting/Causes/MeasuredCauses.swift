@@ -8,8 +8,9 @@ package struct MeasuredCauses {
   /// The median latency above which requests count as slow, in nanoseconds.
   static let slowLatency: Int64 = 20_000_000
 
-  @Indirect var outcome: Outcome
-  package let card: Scorecard
+  /// The evidence. The classifiers get it through `limited(to:)`, without that of other periods.
+  @Indirect private(set) var outcome: Outcome
+  package private(set) var card: Scorecard
   /// The breakdowns of the harms and of high latency, the most serious first.
   package private(set) var allBreakdowns: [Breakdown] = []
   /// The first of them for each main cause.
@@ -35,8 +36,31 @@ package struct MeasuredCauses {
     allBreakdowns = rows.distinct.filter { !repeated.contains($0) }.compactMap { row in
       card.stated(row).flatMap { breakdown(of: row, $0) }
     }
+    for row in card.harms {
+      allBreakdowns += harmsInOtherPeriods(row).compactMap { breakdown(of: row, $0) }
+    }
     var known: Set<RootCause.Identity> = []
     breakdowns = allBreakdowns.filter { known.insert($0.cause.identity).inserted }
+  }
+
+  /// Returns these causes with only the evidence from the period of `figure`.
+  func limited(to figure: ScoreFigure) -> MeasuredCauses {
+    guard let period = figure.period, outcome.focus == nil else { return self }
+    let isDelay = figure.metric?.entry.unit == .duration
+    let outage = figure.outages.first { $0.to > period.start }
+    let length = outage.map { $0.to &- period.start } ?? (isDelay ? figure.value : nil)
+    var limited = self
+    limited.outcome = outcome.limited(to: period, lasting: length ?? 0)
+    limited.card = card.limited(to: period)
+    return limited
+  }
+
+  /// Returns the harms of `row` beside the stated one, in the periods that have their own causes.
+  func harmsInOtherPeriods(_ row: ScoreRow) -> [ScoreFigure] {
+    guard row.measured != nil || row == .lagLongest || card[row]?.metric == .kindDowntime else {
+      return []
+    }
+    return card.harmsInOtherPeriods(row)
   }
 
   /// Returns the words that give the main cause of `row`; nil if no cause was measured.
@@ -57,11 +81,15 @@ package struct MeasuredCauses {
     // The slowest watch event waits for the same thing as the many that are late.
     if row == .watchLongest,
       let late = card.harms.first(where: { $0.measured?.quantity == .watch }),
+      card.stated(late)?.period == figure.period,
       let shared = reason(for: late)
     {
       return shared
     }
-    return reason(from: allBreakdowns.first { $0.row == row }, for: row, figure)
+    // A comparison can turn on a lag that is excused, and so is not among the harms.
+    if row == .lagLongest, figure.period != nil { return reason(for: row, figure) }
+    return reason(
+      from: allBreakdowns.first { $0.row == row && $0.figure == figure }, for: row, figure)
   }
 
   /// Returns the words for the main cause of another `figure` of `row` than the one that is stated.
@@ -74,8 +102,8 @@ package struct MeasuredCauses {
     let isTail = row.measured?.isTail == true && row.baseline != nil
     guard let found, found.cause.kind != .unexplainedTime,
       !isTail || found.unit != .nanoseconds || found.total >= (figure.value ?? 0) / 4,
-      !isMeanFarAbove(figure)
-    else { return events.reason(for: row) }
+      !limited(to: figure).isMeanFarAbove(figure)
+    else { return limited(to: figure).events.reason(for: row) }
     return Reason(found, in: outcome)
   }
 
@@ -126,13 +154,33 @@ package struct MeasuredCauses {
   }
 
   func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
+    // The downtime of etcd's clients has parts in several periods.
+    let isDivided = row == .apiDowntime && figure.metric?.stages != nil
+    var found = isDivided ? downtime(figure) : limited(to: figure).classify(row, figure)
+    let source = row == .callDowntime ? card.mainCallOutage?.downtime ?? figure : figure
+    found?.figure = figure
+    found?.period =
+      source.period ?? (row.isNormal || !source.outages.isEmpty ? nil : periodOfEvents(figure))
+    return found
+  }
+
+  /// Returns the period of a harm of pods or deployments whose outages are not recorded.
+  private func periodOfEvents(_ figure: ScoreFigure) -> FaultPeriod? {
+    guard figure.metric != .operationsFailed else { return nil }
+    let run = outcome.runs[figure.worstRun]
+    guard figure.metric == .podsStoppedFor, let start = run.number(.podOutageStart) else {
+      return card.periods.count == 1 ? card.periods[0] : nil
+    }
+    return card.periods.first { run.reach(of: $0).contains { $0.contains(start) } }
+  }
+
+  private func classify(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     if let quantity = row.measured?.quantity { return breakdown(of: quantity, row, figure) }
     return switch row {
     case .callDowntime:
       card.mainCallOutage.flatMap { callDowntime($0.downtime) } ?? failedCalls(row, figure)
     case .callsFailed: failedCalls(row, figure)
     case .dataLoss: data.breakdown
-    case .apiDowntime where figure.metric == .unserved: downtime(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil

@@ -244,9 +244,10 @@ struct MeasuredEvents {
 
   /// The member that completes the quorum only during the fault; nil if writes are no slower then.
   private var newQuorum: String? {
-    guard card.showsHarm(.of(.write, .fault)), outcome.clusters.count == 1,
-      worst(.leaderChanges) == 0
+    guard let slow = card.harmfulChanges(in: .of(.write, .fault)).first, outcome.clusters.count == 1
     else { return nil }
+    let outcome = outcome.limited(to: slow.figure.period)
+    guard outcome.total(.leaderChanges) == 0 else { return nil }
     let deciders = [RunPhase.normal, .fault].map {
       WhySplit.all(of: outcome, .write, $0).first?.deciders.first?.member
     }
@@ -254,7 +255,8 @@ struct MeasuredEvents {
       outcome.regionIndex(ofMember: before) != outcome.regionIndex(ofMember: during)
     else { return nil }
     let (new, old) = (outcome.label(ofMember: during), outcome.label(ofMember: before))
-    return "During the fault, \(new) completes the quorum instead of \(old)."
+    return
+      "\(PeriodWords(outcome).during.capitalizedFirst), \(new) completes the quorum instead of \(old)."
   }
 
   /// What a federation did to its own workloads.

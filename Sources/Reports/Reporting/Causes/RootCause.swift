@@ -48,6 +48,7 @@ package struct RootCause: Equatable, Sendable {
     .blocker(.linkDelay), "the delay that the fault adds to a link", .faultRTT)
   static let slowDisk: RootCause = RootCause(
     .blocker(.slowDisk), "the slowed-down disk", .faultDiskDelay)
+  static let partition: RootCause = RootCause(.blocker(.partition), "the partition", .faultLength)
   static let deadEndpoints: RootCause = RootCause(
     .stage(.deadEndpoints), "dead endpoints that the clients still use", nil)
   static let unreachableQuorum: RootCause = RootCause(

@@ -65,7 +65,7 @@ struct StageCauses {
     // Results before 0.7 have this stage also for a member that has lost contact with its leader.
     guard count(.leaderless) > 0 else { return causeInMember(.unknownLeader) }
     // The count of elections leaves out the first of each run.
-    let won = count(.elections) &+ Int64(outcome.runs.count)
+    let won = count(.elections) &+ Int64(outcome.focus == nil ? outcome.runs.count : 0)
     return max(count(.preVotes), count(.candidacies)) > won
       ? RootCause(.stage(.election), "repeated rounds of the leader election", .electionTimeout)
       : RootCause(.stage(.election), "the election of a new leader", nil)
@@ -130,6 +130,9 @@ struct StageCauses {
         ? RootCause(.stage(stage), "a member loading its database", .diskThroughput)
         : RootCause(.stage(stage), "defragmentation, which blocks the member's backend", .stepTime)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
+    case .handover:
+      return RootCause(.stage(stage), "the handover to another leader, which drops requests", nil)
+    // Results before 0.8 have this stage also between two timeouts.
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
       return RootCause(.stage(stage), "the pause until the clients' next request", nil)
     default: return causeOfSlowRequests

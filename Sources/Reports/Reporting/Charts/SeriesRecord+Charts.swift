@@ -58,13 +58,13 @@ extension SeedResult {
     }
     if metric == .okRatio {
       // A run records no share if all requests succeed in the end.
-      let periods = downPeriods(of: .unserved, labels)
+      let periods = downPeriods(of: requestDowntime, labels)
       return (found ?? (periods.isEmpty ? nil : fullShare(labels)))?.withoutSuccess(during: periods)
     }
     let isWrite = Metric.writeLatencies.contains(metric)
     guard isWrite || metric == .readLatency else { return found }
-    let filter = labels.adding(.operation, isWrite ? "write" : "read")
-    return found?.withoutValues(during: downPeriods(of: .unserved, filter))
+    let filter = labels.adding(.operation, metric.operation(in: requestDowntime))
+    return found?.withoutValues(during: downPeriods(of: requestDowntime, filter))
   }
 
   /// Returns a share of 100% in each step of the run; nil if the run has no series.

@@ -166,11 +166,10 @@ struct StoryPanel {
       let isPooled = loads.contains { outcome.settings[.calledService, of: $0] != nil }
       return "Successful calls\(isPooled ? " of all services" : "")"
     case .requests:
-      let isOfWrites = designs.map(\.card).contains {
-        $0.showsHarm(.apiDowntime) && $0[.apiDowntime]?.filter[.operation] == "write"
-          && $0[.apiDowntime]?.affectsAllRequests == false
-      }
-      return "Successful \(isOfWrites ? "writes" : "API requests")"
+      let down = designs.filter { $0.card.showsHarm(.apiDowntime) }
+      let nouns = down.compactMap { $0.card[.apiDowntime]?.failingRequest(in: $0.outcome) }
+      return
+        "Successful \(nouns.first { !["request", "API write"].contains($0) } ?? "API request")s"
     case .pods:
       let hasServices = outcome.labelValues(.service, of: .readyCapacity).count > 1
       return "Running pods\(hasServices ? " of the worst service" : "")"
@@ -189,11 +188,13 @@ struct StoryPanel {
     let (run, outcome) = (runs[0], designs[0].outcome)
     guard designs.count == 1, outcome.labelValues(.cluster, of: .unserved).count > 1,
       !outcome.hasFederation, !run.downtimes.isEmpty,
-      designs[0].card[.apiDowntime]?.metric == .unserved, let full = run.fullShare()
+      designs[0].card[.apiDowntime]?.metric == run.requestDowntime, let full = run.fullShare()
     else { return nil }
-    let worst = run.wholeRunRecords(.unserved).sorted { $0.scalar > $1.scalar }.map(\.labels)
+    let worst = run.wholeRunRecords(run.requestDowntime).sorted { $0.scalar > $1.scalar }.map(
+      \.labels)
     return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
-      let periods = run.downPeriods(of: .unserved, worst.first { $0[.cluster] == name } ?? .none)
+      let periods = run.downPeriods(
+        of: run.requestDowntime, worst.first { $0[.cluster] == name } ?? .none)
       return Curve(owner: name, region: "", design: 0, series: full.withoutSuccess(during: periods))
     }
   }

@@ -17,8 +17,8 @@ package struct OutageAccount {
     /// That time as the scorecard prints it.
     package let text: String
     package let hasEnded: Bool
-    /// Whether reads and writes fail alike.
-    package let affectsAllRequests: Bool
+    /// The noun for the requests that fail.
+    package let request: String
     /// The periods that the run has recorded for it, which not every metric has.
     package let periods: [ExpectRule.Window]
     /// Its cause, such as "because of the partition"; nil if none was measured.
@@ -57,26 +57,17 @@ package struct OutageAccount {
         ($0.downtime, statement.claim(about: $0))
       }
       for (figure, claim) in claims.isEmpty ? [(worst, statement.claims(about: row)[0])] : claims {
-        let record = Self.record(of: figure, in: outcome.runs[0])
+        let record = outcome.runs[0].downtime(behind: figure)
         harms.append(
           Harm(
             kind: kind, metric: figure.metric, labels: record?.labels ?? figure.filter,
             time: figure.value ?? 0,
             text: row.text(of: figure.value), hasEnded: !figure.isUnrecovered,
-            affectsAllRequests: figure.affectsAllRequests,
+            request: figure.failingRequest(in: outcome),
             periods: record?.periods ?? [],
             reason: claim.reason?.detailed, sentence: VerdictLine(row, claim).text))
       }
     }
-  }
-
-  /// Returns the periods of the clients whose downtime `figure` is.
-  private static func record(of figure: ScoreFigure, in run: SeedResult) -> Downtime? {
-    func distance(_ downtime: Downtime) -> Int64 {
-      abs(downtime.periods.reduce(figure.value ?? 0) { $0 - ($1.to - $1.from) })
-    }
-    return run.downtimes.filter { $0.metric == figure.metric && $0.labels.matches(figure.filter) }
-      .min { distance($0) < distance($1) }
   }
 
   /// Returns the words for the `Blocker` or `CallFailure` called `name`, with its setting.

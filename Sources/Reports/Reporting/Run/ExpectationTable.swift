@@ -83,9 +83,11 @@ struct ExpectationTable {
 
   /// Returns the name of the row of `card` that measures the same, or else that of `metric`.
   private func name(of metric: Metric, _ filter: Labels, _ card: Scorecard) -> String {
-    let downtime = [ScoreRow.callDowntime, .apiDowntime].first { card[$0]?.metric == metric }
+    let downtime = [ScoreRow.callDowntime, .apiDowntime].first {
+      card[$0]?.metric == metric || card[$0]?.metric == .kindDowntime && metric == .unserved
+    }
     guard let downtime else { return metric.entry.title }
-    // The row has the worse of reads and writes, but the metric counts only while both fail.
+    // The row has the worst kind of request, but the metric counts only while all fail.
     let isPartial = card.showsHarm(downtime) && card[downtime]?.affectsAllRequests == false
     if metric == .unserved, filter[.operation] == nil, isPartial {
       return "downtime of all requests"

@@ -35,7 +35,8 @@ extension ScorecardTable {
       row.isNormal || isComparable.failures && cards[design].showsHarm(row)
     else { return [] }
     let rivals = cards.indices.filter {
-      $0 != design && cards[$0][row]?.isUnanswered == false && !fails(theWorkOf: row, $0)
+      let figures = cards[$0].figuresByPeriod(of: row) + [cards[$0][row]].compactMap(\.self)
+      return $0 != design && figures.contains { !$0.isUnanswered } && !fails(theWorkOf: row, $0)
     }
     return rivals.compactMap { largestLoss(of: design, to: $0, in: row) }
   }
@@ -65,7 +66,7 @@ extension ScorecardTable {
   }
 
   /// Returns the figures of `row` in two designs, for each of the finest places that both have: a
-  /// service in a region, a pair of regions, or a region.
+  /// service in a region, a pair of regions, or a region. Both are of the same period.
   func pairs(of design: Int, and rival: Int, in row: ScoreRow) -> [(
     own: ScoreFigure, best: ScoreFigure
   )] {
@@ -76,7 +77,10 @@ extension ScorecardTable {
       Dictionary(grouping: cards[$0].figuresByPlace(of: row), by: \.place)
     }
     return (details.isEmpty ? all : details).compactMap { figure in
-      let worst = byPlace.compactMap { $0[figure.place]?.reduce(nil, ScoreFigure.worse) }
+      let period = row.measured == nil ? nil : figure.period
+      let worst = byPlace.compactMap {
+        $0[figure.place]?.filter { $0.belongs(to: period) }.reduce(nil, ScoreFigure.worse)
+      }
       return worst.count == 2 ? (worst[0], worst[1]) : nil
     }
   }

@@ -32,8 +32,19 @@ extension ScorecardTable {
       ($0.figure.bound ?? .max, $0.index) < ($1.figure.bound ?? .max, $1.index)
     }
     // A design counts as best only if all designs with a lower figure do, whatever its own spread.
-    let best = ranked.prefix { !row.isClearlyWorse(figure: $0.figure, than: ranked[0].figure) }
+    let best = ranked.prefix {
+      !row.isClearlyWorse(figure: $0.figure, than: ranked[0].figure)
+        || !measures(row, of: $0.index, alsoIn: ranked[0].index)
+    }
     return best.count < ranked.count ? best.map(\.index).sorted() : []
+  }
+
+  /// Returns whether `rival` has a lag where `design` has its worst. A cluster that is down has none
+  /// in the fault, which is no advantage.
+  private func measures(_ row: ScoreRow, of design: Int, alsoIn rival: Int) -> Bool {
+    guard row.isLag, let own = cards[design][row], own.period != nil else { return true }
+    if row == .lagAmongOthers { return cards[design].struckRegions == cards[rival].struckRegions }
+    return row.measured == nil || cards[rival].figure(row, at: own.place, in: own.period) != nil
   }
 
   /// Returns whether `design` leaves undone some of the work that causes the figures of `row`,
@@ -159,9 +170,13 @@ extension ScorecardTable {
     else { return nil }
     let all = pairs(of: design, and: rival, in: row)
     let isByService = all.contains { $0.own.filter[.load] != nil }
-    if !isByService, worst.isEverywhere, lowest.isEverywhere { return (worst, lowest, rival) }
+    if !isByService, worst.isEverywhere, lowest.isEverywhere, worst.belongs(to: lowest.period) {
+      return (worst, lowest, rival)
+    }
     guard quantity.isRequest else {
-      guard let best = cards[rival].figure(row, at: worst.place) else { return nil }
+      guard let best = cards[rival].figure(row, at: worst.place, in: worst.period) else {
+        return nil
+      }
       let isLower = best.value ?? .max < worst.value ?? 0
       return isLower ? (worst, best, rival) : nil
     }

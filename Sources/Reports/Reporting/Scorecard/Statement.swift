@@ -93,6 +93,13 @@ package struct Statement {
           return (Claim(clause: clause, reason: reason(causes.missingPods(figure))), false)
         }
     }
+    others += causes.harmsInOtherPeriods(row).map { figure in
+      (
+        Claim(
+          clause: clause(row, figure, scope(of: row, figure)),
+          reason: causes.reason(for: row, figure)), false
+      )
+    }
     var known = [first.reason?.cause]
     let new = others.filter { claim, isNeeded in
       defer { known.append(claim.reason?.cause) }
@@ -114,7 +121,8 @@ package struct Statement {
       return row.declaration.clause(phrasing)
     }
     let isInOtherRegion = figure.filter[.region] != card.stated(row)?.filter[.region]
-    let hasOwnCause = figure.filter[.load] != nil || isInOtherRegion
+    let hasOwnCause =
+      figure.filter[.load] != nil || isInOtherRegion || figure.period != card.stated(row)?.period
     var claim = Claim(
       clause: clause(own, contrast: " against \(other)"),
       reason: hasOwnCause ? causes.reason(for: row, figure) : causes.reason(for: row),
@@ -219,11 +227,18 @@ package struct Statement {
     var phrasing = Phrasing(
       figure, value: row.text(of: figure.value), region: figure.region.map(shortName), in: outcome)
     phrasing.scope = scope
+    if figure.outages.count > 1, let longest = figure.outages.map(\.length).max(),
+      longest < figure.value ?? 0
+    {
+      phrasing.scope.longestOutage = row.text(of: longest)
+    }
+    let isOutageOrDelay = row.measured == nil && row.unit == .nanoseconds
+    let opening = isOutageOrDelay ? causes.opening(of: figure) : ""
     let ending =
       row == .dataLoss
       ? ", and two primaries remain at the end of the run"
       : ending(of: figure)
-    return row.declaration.clause(phrasing) + (figure.isUnrecovered ? ending : "")
+    return opening + row.declaration.clause(phrasing) + (figure.isUnrecovered ? ending : "")
   }
 
   private func shortName(_ region: String) -> String { String(region.trimmingPrefix(provider)) }
@@ -306,9 +321,12 @@ package struct Statement {
         ? card[.podsDown]?.value.map(PlainNumber.share) : nil
     case .apiDowntime where figure.metric == .apiDowntime:
       scope.owner = figure.filter[.cluster].map(name)
-    case .apiDowntime where outcome.clusters.count > 1 && !outcome.hasFederation:
+    case .apiDowntime
+    where outcome.clusters.count > 1 && (!outcome.hasFederation || isOfOtherCluster(figure)):
       let region = figure.isEverywhere ? nil : figure.region.map { " from \(shortName($0))" }
-      scope.place = causes.cluster(of: figure).map { "\(region ?? "") in the cluster \($0)" }
+      scope.place = causes.cluster(of: figure).map {
+        "\(region ?? "") in the cluster \(shortName($0))"
+      }
     case .deployPartlyBlocked:
       let parts = causes.counts(of: .deployPartlyBlockedBy, like: figure).map(\.labels)
       // The cluster of a wave's part is the one that is waited for.
@@ -325,6 +343,12 @@ package struct Statement {
     default: break
     }
     return scope
+  }
+
+  /// Returns whether a downtime is that of lookups which name another cluster than their own.
+  private func isOfOtherCluster(_ figure: ScoreFigure) -> Bool {
+    guard let cluster = causes.cluster(of: figure) else { return false }
+    return !outcome.hasData(.unserved, filter: figure.place.adding(.cluster, cluster))
   }
 
   private func name(ofCluster cluster: String) -> String {

@@ -22,7 +22,8 @@ struct LatencyStrips {
       let filter = Labels(figure.filter.pairs.filter { !isPooled || $0.name == .operation })
       return figure.isUnanswered
         ? Histogram()
-        : column.outcome.histogram(figure.metric ?? metric, filter: filter, phase: figure.phase)
+        : column.outcome.limited(to: figure.period).histogram(
+          figure.metric ?? metric, filter: filter, phase: figure.phase)
     }
     let ends = histograms.filter { $0.count > 0 }.flatMap {
       $0.quantiles(partsPerMillion: [1_000, 995_000])
@@ -31,7 +32,7 @@ struct LatencyStrips {
     func aligned(_ texts: [String]) -> String { texts.map { $0.paddedLeft(to: 9) }.joined() }
     let (axis, head) = (LogAxis(covering: ends), aligned(["median", "p99"]))
     let plot = TerminalPlot(frame, left: columns.map(\.name), right: [head])
-    let words = PeriodWords(columns[0].outcome)
+    let words = PeriodWords(columns[0].outcome, figures.common(\.period) ?? nil)
     let period =
       columns[0].outcome.isDisturbed ? " \(words.label(of: row.measured?.period ?? .normal))" : ""
     let scope =

@@ -44,6 +44,11 @@ struct ScreenColumn {
         own.runs[run].records.removeAll { $0.labels[label].map(values.contains) == false }
         own.runs[run].series.removeAll { $0.labels[label].map(values.contains) == false }
         own.runs[run].phased.removeAll { $0.labels[label].map(values.contains) == false }
+        for period in own.runs[run].periods.indices {
+          own.runs[run].periods[period].records.removeAll {
+            $0.labels[label].map(values.contains) == false
+          }
+        }
       }
       var card = label == .region ? Scorecard(outcome, region: values[0]) : Scorecard(own)
       // Only the outage of a load says whether that load has recovered.

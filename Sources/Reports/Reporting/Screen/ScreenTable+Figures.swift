@@ -7,9 +7,22 @@ extension ScreenTable {
   /// Returns the rows of a screen for one of the scorecard, with those of the `featured` clients.
   func rows(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
     guard let worst = table.cards.map({ $0[row] }).reduce(nil, ScoreFigure.worse) else { return [] }
-    guard designs.count == 1 else { return rowsByPlace(of: row, featuring: featured) }
+    guard designs.count == 1 else { return rowsUnderHeadings(of: row, featuring: featured) }
     let changes = mainChanges(of: row)
     guard changes.isEmpty else { return changes.map(periodRow) }
+    guard hasSeveralPeriods, row.measured == nil, !table.cards[0].figuresByPeriod(of: row).isEmpty,
+      worst.period != nil
+    else { return rowsOfWholeRun(row, worst) }
+    // A downtime is also a total, and may differ between regions.
+    let isOnlyPart = table.cards[0].figuresByPeriod(of: row).contains(worst) && columns.isEmpty
+    return [periodRow(of: row)]
+      + (ScoreRow.downtimes.contains(row) && !isOnlyPart ? rowsOfWholeRun(row, worst) : [])
+  }
+
+  private func rowsOfWholeRun(_ row: ScoreRow, _ worst: ScoreFigure) -> [Row] {
+    if row == .lagLongest, let stated = table.cards[0].stated(row), stated != worst {
+      return [self.row(row, [stated], clients: clients(of: stated, in: row))]
+    }
     let parts = columns.map { $0.card[row] }
     guard let part = parts.reduce(nil, ScoreFigure.worse), row != .regionsDown,
       columns[0].divides(worst.metric)
@@ -33,19 +46,25 @@ extension ScreenTable {
   /// of the later periods, because their rows show its figure too.
   private func mainChanges(of row: ScoreRow) -> [PeriodChange] {
     let card = table.cards[0]
-    guard row.isNormal, !card.showsHarm(row) else { return card.mainChanges(in: row) }
+    guard row.isNormal, !card.showsHarm(row) else {
+      let others = card.harmsInOtherPeriods(row).prefix(Self.placeLimit - 1)
+      return card.mainChanges(in: row)
+        + card.harmfulChanges(in: row).filter { others.contains($0.figure) }
+    }
     return ScoreRow.allCases.filter { $0.baseline == row }.flatMap(card.mainChanges)
   }
 
   /// Returns the figures of the clients of `change` in each period.
   private func periodRow(_ change: PeriodChange) -> Row {
     let (card, usual) = (table.cards[0], change.row.baseline ?? change.row)
-    let cells = RunPhase.allCases.map { period -> Span in
+    let cells = times.map { time -> Span in
       let row = ScoreRow.allCases.first {
-        $0.measured?.period == period && ($0.baseline ?? $0) == usual
+        $0.measured?.period == time.phase && ($0.baseline ?? $0) == usual
       }
       guard let row,
-        let figure = card.figuresByPlace(of: row).first(where: { $0.filter == change.figure.filter }
+        let figure = card.figuresByPlace(of: row).first(where: {
+          $0.filter == change.figure.filter && $0.belongs(to: time.period)
+        }
         )
       else { return Span("-", .faint) }
       let isHarm = card.harmfulChanges(in: row).contains { $0.figure == figure }
@@ -61,9 +80,30 @@ extension ScreenTable {
       cells: cells, layout: .byPeriod, metric: change.figure.metric, source: change.row)
   }
 
+  /// Returns the figure of the worst clients in each of several periods.
+  private func periodRow(of row: ScoreRow) -> Row {
+    let cards = times.map { $0.phase == .fault ? $0.period.map(table.cards[0].limited) : nil }
+    let cells = cards.map { card -> Span in
+      guard let card, let figure = card[row] else { return Span("-", .faint) }
+      return Span(
+        row.texts(ofFigures: [figure], as: .compactCell)[0], card.showsHarm(row) ? .harm : .plain)
+    }
+    let figures = cards.compactMap { $0?[row] }
+    let regions = figures.compactMap(\.region).distinct
+    let place =
+      regions.count == 1 && !figures.contains(where: \.isEverywhere)
+      ? shortName(regions[0]) : "the worst region"
+    let clients = regions.isEmpty ? "" : " \(row.preposition) \(place)"
+    return Row(
+      label: label(
+        of: row, figures, clients: row == .lagAmongOthers ? " elsewhere" : clients,
+        namesPeriod: false), cells: cells, layout: .byPeriod, metric: figures.first?.metric,
+      source: row)
+  }
+
   /// Returns rows for the clients that fare worst in some design. Where that would take too many,
   /// the last row has each design's worst region.
-  private func rowsByPlace(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
+  func rowsByPlace(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
     var merged = table.cards[0]
     for card in table.cards.dropFirst() { merged.addFailures(of: card) }
     var places = (featured + merged.mainChanges(in: row).map(\.figure.place)).distinct
@@ -96,8 +136,9 @@ extension ScreenTable {
   /// Returns each design's figure of `row` for the clients at `place`.
   private func figures(of row: ScoreRow, at place: Labels) -> [ScoreFigure?] {
     designs.map {
-      row.measured == nil
-        ? Scorecard($0.outcome, region: place[.region])[row] : $0.card.figure(row, at: place)
+      guard row.measured == nil else { return $0.card.figure(row, at: place) }
+      let card = Scorecard($0.outcome, region: place[.region])
+      return (focus.map(card.limited) ?? card)[row]
     }
   }
 
@@ -135,9 +176,11 @@ extension ScreenTable {
   ) -> String {
     let services = figures.filter { $0?.value != 0 }.compactMap { $0?.filter[.service] }.distinct
     let owners = services.isEmpty ? "" : " (\(services.joined(separator: " or ")))"
-    let disturbed = namesPeriod ? designs.first { $0.outcome.isDisturbed }?.outcome : nil
-    var label = row.title(of: owners + clients, namingPeriodsOf: disturbed).replacing(
-      ", total", with: "")
+    let hasHeading = !namesPeriod || designs.count > 1
+    var label = row.title(
+      of: owners + clients, namingPeriodsOf: hasHeading ? nil : designs[0].outcome)
+    if !hasSeveralPeriods || !namesPeriod || focus != nil { label.replace(", total", with: "") }
+    if hasHeading { label.replace(" in fault", with: "") }
     if row == .cost { label = table.title(of: row) }
     if row.isLag {
       label = label.replacing(/^replication lag( of the others)?/, with: "change synchronized")

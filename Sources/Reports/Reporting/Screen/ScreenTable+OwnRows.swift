@@ -30,13 +30,44 @@ extension ScreenTable {
     let loops = requests.flatMap { values(.load, of: $0) }.distinct.filter { load in
       designs.contains { $0.outcome.settings[.closedLoopClients, of: load] != nil }
     }
-    return loops.prefix(3).compactMap { load in
+    return loops.prefix(3).flatMap { load -> [Row] in
       let metric = requests.first { values(.load, of: $0).contains(load) } ?? .writeLatency
       let periods = designs.map { $0.outcome.period(ofLoad: load) }
       let period = (periods.common(\.self) ?? nil).map { ", \(PlainNumber.range($0.from, $0.to))" }
       let name = "successes per second\(loops.count > 1 ? " of \(load)" : "")"
+      if designs.allSatisfy({ !$0.card.periods.isEmpty }) {
+        return ratesByPeriod(of: load, name, metric)
+      }
       let label = name + (period ?? (table.isDisturbed ? ", whole run" : ""))
-      return row(label, of: metric) { $0.successRate(ofLoad: load).map(Overload.rateText) }
+      let whole = row(label, of: metric) { $0.successRate(ofLoad: load).map(Overload.rateText) }
+      return [whole].compactMap(\.self)
+    }
+  }
+
+  /// Returns the rates of a closed loop before the faults and in each period.
+  private func ratesByPeriod(of load: String, _ label: String, _ metric: Metric) -> [Row] {
+    let cells = designs.map { design -> [Span] in
+      let rates = times.map { time in
+        design.outcome.limited(
+          to: time.phase == .normal ? nil : time.period ?? design.card.periods[0]
+        ).successRate(ofLoad: load, in: time.phase)
+      }
+      return zip(times, rates).map { time, rate in
+        guard let rate else { return Span("-", .faint) }
+        let hasFallen = time.phase == .fault && rate < (rates[0] ?? 0) / 4 * 3
+        return Span(rate == 0 ? "none" : Overload.rateText(rate), hasFallen ? .harm : .plain)
+      }
+    }
+    guard designs.count > 1 else {
+      return [Row(label: label, cells: cells[0], layout: .byPeriod, metric: metric)]
+    }
+    let shown = times.indices.filter { time in
+      time == 0 || time == 1 && !hasSeveralPeriods || cells.contains { $0[time].style == .harm }
+    }
+    return shown.prefix(4).map { time in
+      Row(
+        label: label, cells: cells.map { $0[time] }, layout: .byColumn, metric: metric,
+        time: times[time])
     }
   }
 
@@ -91,16 +122,27 @@ extension Outcome {
   }
 
   /// Returns the successes of `load` in thousandths per second of the measured time in which it
-  /// runs; nil if it has none.
-  fileprivate func successRate(ofLoad load: String) -> Int64? {
+  /// runs, or of one `phase` of that time; nil if it does not run then.
+  fileprivate func successRate(ofLoad load: String, in phase: RunPhase? = nil) -> Int64? {
     let period = period(ofLoad: load)
     let time = runs.reduce(Int64(0)) { total, run in
       let start = max(measurementStart(of: run), period?.from ?? 0)
-      return total &+ max(0, min(run.endTime, period?.to ?? .max) &- start)
+      let running = ExpectRule.Window(from: start, to: min(run.endTime, period?.to ?? .max))
+      let inForce = run.disturbances.overlap(with: running)
+      let own: Int64 =
+        switch phase {
+        case nil: max(0, running.length)
+        case .normal:
+          running.overlap(with: .init(from: 0, to: run.disturbances.first?.from ?? .max))
+        case .fault: inForce
+        case .after: (focus.map(run.reach) ?? []).overlap(with: running) &- inForce
+        }
+      return total &+ own
     }
     let count = RequestKind.allCases.reduce(0) {
-      $0 &+ histogram($1.metric, filter: Labels(.load, load)).count
+      $0 &+ histogram($1.metric, filter: Labels(.load, load), phase: phase).count
     }
-    return count > 0 ? partsPerMillion(count, of: time / 1_000_000) : nil
+    guard time >= 1_000_000, count > 0 || phase != nil else { return nil }
+    return partsPerMillion(count, of: time / 1_000_000)
   }
 }

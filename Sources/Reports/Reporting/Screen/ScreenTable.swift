@@ -7,17 +7,19 @@ import FedsimText
 struct ScreenTable {
   /// The table that a row belongs to.
   enum Layout {
-    /// It has a cell for each period, for each of the `columns`, or one for the whole scenario.
+    /// It has a cell for each of the `times`, for each of the `columns`, or one for the whole scenario.
     case byPeriod, byColumn, whole
   }
 
   struct Row {
-    let label: String
+    var label: String
     let cells: [Span]
     let layout: Layout
     var metric: Metric?
     /// The row of the scorecard in whose place it stands; nil for one that comes first.
     var source: ScoreRow?
+    /// The time under whose heading a comparison has it; nil for a row of the whole run.
+    var time: ScreenTime?
   }
 
   /// The most rows for the regions or services of one row of the scorecard.
@@ -25,8 +27,12 @@ struct ScreenTable {
 
   /// The designs, or the parts of a single scenario, which may have none.
   let columns: [ScreenColumn]
-  let designs: [ScreenColumn]
-  let table: ScorecardTable
+  var designs: [ScreenColumn]
+  var table: ScorecardTable
+  /// The time before the faults, and those in and after each period.
+  let times: [ScreenTime]
+  /// The period to which the scorecards are limited.
+  var focus: FaultPeriod?
   private let title: String
   /// The rows, the most important first. A screen always has the first `essentialCount`.
   private(set) var rows: [Row] = []
@@ -44,6 +50,7 @@ struct ScreenTable {
     (title, columns) =
       designs.count > 1
       ? ScreenColumn.titled(designs) : ScreenColumn.parts(of: designs[0].outcome, designs[0].card)
+    times = ScreenTime.all(of: summary.outcomes)
     let choice = ScreenRowChoice(
       table, featured: findings.compactMap(\.row), hasOwnSteps: hasOwnSteps)
     func rows(of chosen: [ScoreRow]) -> [Row] {
@@ -66,7 +73,9 @@ struct ScreenTable {
 
   /// Adds those of `more` that are new. A row by period stands for several rows of the scorecard.
   private mutating func add(_ more: [Row]) {
-    for row in more where !rows.contains(where: { $0.label == row.label }) { rows.append(row) }
+    for row in more where !rows.contains(where: { $0.label == row.label && $0.time == row.time }) {
+      rows.append(row)
+    }
   }
 
   /// Whether a scenario has other steps than the built-in rollout and requests for named objects.
@@ -101,21 +110,10 @@ struct ScreenTable {
     return tables.filter { !$0.rows.isEmpty }.map { .table($0) }
   }
 
-  /// Returns the table by period. It has the time after the fault only if that is harmed too.
-  private func periodTable(_ rows: [Row]) -> ReportTable {
-    var table = ReportTable(labels: rows.map(\.label))
-    for period in RunPhase.allCases {
-      let cells = rows.map { $0.cells[period.index] }
-      guard period != .after || cells.contains(where: { $0.style == .harm }) else { continue }
-      table.add(.number(PeriodWords(designs[0].outcome).label(of: period), gap: 2), cells: cells)
-    }
-    return table
-  }
-
   private func columnTable(_ rows: [Row]) -> ReportTable {
     var table = ReportTable(title)
     table.columns += columns.enumerated().map { .init(title: $1.name, gap: 2, style: .series($0)) }
-    table.rows = rows.map { [Span($0.label)] + $0.cells }
+    table.rows = underHeadings(rows)
     return table
   }
 
@@ -127,8 +125,10 @@ struct ScreenTable {
     let blanks = table.columns.dropFirst(2).map { _ in Span("") }
     var expectations = expectations
     for row in rows {
+      let pooled = row.metric == .kindDowntime ? .unserved : row.metric
       let same = expectations.firstIndex {
-        $0.label == row.label || $0.wholeRunMetric == row.metric && $0.actual == row.cells[0].text
+        $0.label == row.label
+          || [row.metric, pooled].contains($0.wholeRunMetric) && $0.actual == row.cells[0].text
       }
       guard let same, row.metric != nil else {
         table.rows.append([Span(row.label)] + row.cells + blanks)

@@ -77,12 +77,17 @@ extension MeasuredCauses {
   )? {
     let run = outcome.runs[figure.worstRun]
     switch figure.metric {
-    case .unserved: return longestGap(of: figure).map { (figure.filter, $0.from) }
+    case .unserved, .kindDowntime:
+      let kind = figure.filter[.operation].flatMap(RequestClass.init) ?? .write
+      guard kind != .lookup, kind != .keepAlive else { return nil }
+      let clients = figure.place.adding(.operation, kind == .write ? "write" : "read")
+      return longestGap(of: figure).map { (clients, $0.from) }
     case .operationsFailed:
       let first = run.wholeRunRecords(.firstFailure).first { $0.labels.matches(figure.filter) }
       return first.map { ($0.labels, $0.scalar) }
     case .writeLatency, .updateLatency, .readLatency, .staleReadLatency:
-      guard row.measured?.period == .fault, let fault = run.disturbances.first else { return nil }
+      let faults = outcome.limited(to: figure.period).runs[figure.worstRun].disturbances
+      guard row.measured?.period == .fault, let fault = faults.first else { return nil }
       let isWrite = figure.metric.map(Metric.writeLatencies.contains) == true
       return (
         figure.filter.adding(.operation, isWrite ? "write" : "read"), fault.from / 2 + fault.to / 2

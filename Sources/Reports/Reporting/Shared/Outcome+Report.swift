@@ -64,13 +64,6 @@ extension Outcome {
   /// Returns how a report shows the member called `name`, which includes its real zone.
   func label(ofMember name: String) -> String { settings[.memberLabel, of: name] ?? name }
 
-  /// Returns `text` without the provider prefix, such as "aws:", if all regions have the same one.
-  package func withoutProvider(_ text: String) -> String {
-    let prefix = regions.commonProvider
-    guard !prefix.isEmpty else { return text }
-    return text.split(separator: prefix, omittingEmptySubsequences: false).joined()
-  }
-
   /// Returns whether the time that `metric` measures had not ended with some run.
   func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
     guard runs.allSatisfy(\.cutShort.isEmpty) else {
@@ -185,15 +178,6 @@ extension [Judgement] {
 
   /// Whether any expectation that is not just a warning failed or is undecided.
   var haveError: Bool { flatMap(\.items).contains { $0.style == .bad } }
-}
-
-extension [String] {
-  /// The provider prefix, such as "aws:", that all of these region names have; empty if none.
-  package var commonProvider: String {
-    guard let first, let colon = first.firstIndex(of: ":") else { return "" }
-    let prefix = String(first[...colon])
-    return allSatisfy { $0.hasPrefix(prefix) } ? prefix : ""
-  }
 }
 
 extension SeedResult {

@@ -51,16 +51,7 @@ extension Plan {
     recordSetting(
       .keyWrite, changesManyKeys ? groups.map(\.machine.keyWrite) : [])
     recordSetting(.applyTime, groups.map(\.machine.apply).filter { $0 > .zero })
-    for fault in faults {
-      switch fault.kind {
-      case .linkLoss, .memberLoss: settings[.faultLoss] = ""
-      case .linkDelay: settings[.faultRTT] = ""
-      case .slowDisk: settings[.faultDiskDelay] = ""
-      case .crash, .regionLoss, .partition, .pause, .transferLeader, .endpoints, .overreach,
-        .kubernetes:
-        break
-      }
-    }
+    for setting in faults.compactMap(\.kind.slowdown) { settings[setting] = "" }
     recordSetting(.session, loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
     for case .defragment(_, _, let takes) in steps.map(\.kind) {
       settings[.stepTime] = takes.map { durationText($0.nanoseconds) } ?? ""

@@ -14,7 +14,7 @@ public struct CallRecord: Sendable {
   public let load: LoadIndex
   public let began: SimTime
   public let ended: SimTime
-  public let phase: RunPhase
+  public let part: RunPart
   public let outcome: Outcome
 
   @inlinable public init(
@@ -22,7 +22,7 @@ public struct CallRecord: Sendable {
     _ engine: Engine
   ) {
     (self.load, self.began, self.ended, self.outcome) = (load, began, ended, outcome)
-    phase = engine.phase(ofRequestFrom: began)
+    part = engine.disruptions.part(ofRequestFrom: began)
   }
 }
 
@@ -37,13 +37,5 @@ public struct AttemptFailure: Hashable, Sendable {
     self.cause = cause
     self.service = service
     self.blocker = blocker
-  }
-}
-
-extension Engine {
-  /// Returns the phase of the run to which a request belongs that began at `start` and ends now.
-  @inlinable public func phase(ofRequestFrom start: SimTime) -> RunPhase {
-    guard disruptions.hasOccurred else { return .normal }
-    return disruptions.activeCount > 0 || start < disruptions.lastEnded ? .fault : .after
   }
 }

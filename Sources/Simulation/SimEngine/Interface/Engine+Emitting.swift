@@ -26,6 +26,8 @@ public enum EngineObservation: Sendable {
   indirect case count(Metric, Labels, Int64)
   /// An amount to add to a counter of one phase.
   indirect case countInPhase(Metric, Labels, Int64, RunPhase)
+  /// An amount to add to a counter of one period.
+  indirect case countInPeriod(Metric, Labels, Int64, PeriodPosition)
   /// A value to add to a distribution.
   indirect case sample(Metric, Labels, Int64)
   indirect case timeline(TimelineEvent)

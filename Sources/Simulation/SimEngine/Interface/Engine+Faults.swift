@@ -1,5 +1,7 @@
+import FedsimContainers
 import FedsimFederation
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// A summary of the faults and operators' steps that have disturbed the run so far.
@@ -24,6 +26,14 @@ public struct Disruptions: Sendable {
   public internal(set) var faultStart: [Int: SimTime] = [:]
   /// The last period in which each region's members may have been unreachable. Never iterated.
   public internal(set) var lastOutage: [Int: (began: SimTime, ended: SimTime)] = [:]
+  @Indirect public internal(set) var periods: PeriodLog = PeriodLog()
+
+  /// Returns the part of the run to which a request belongs that began at `start` and ends now.
+  public func part(ofRequestFrom start: SimTime) -> RunPart {
+    guard hasOccurred else { return RunPart(.normal, .outside) }
+    let isInFault = activeCount > 0 || start < lastEnded
+    return RunPart(isInFault ? .fault : .after, periods.position(ofWorkDueAt: start))
+  }
 }
 
 /// The network faults that are in force, by their index in the plan.
@@ -53,14 +63,18 @@ struct PathFilter: Sendable {
 }
 
 extension Engine {
-  public mutating func beginDisruption(_ persistence: Disruptions.Persistence) {
+  public mutating func beginDisruption(
+    _ persistence: Disruptions.Persistence, by source: PeriodLog.Source
+  ) {
+    disruptions.periods.begin(source, at: now, plan)
     disruptions.hasOccurred = true
     if persistence != .instant { disruptions.activeCount += 1 }
     emit(.disruptionBegan(isTemporary: persistence == .temporary))
   }
 
   /// Ends a temporary disruption.
-  public mutating func endDisruption() {
+  public mutating func endDisruption(by source: PeriodLog.Source) {
+    if case .step = source { disruptions.periods.endStep(at: now) }
     disruptions.activeCount -= 1
     disruptions.lastEnded = now
     emit(.disruptionEnded)

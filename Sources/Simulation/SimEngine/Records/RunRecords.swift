@@ -24,7 +24,18 @@ public struct RunRecords: Sendable {
   /// Whether the run is over, so that the durations which are still sampled have been cut short.
   public var isClosing: Bool = false
 
+  private var periods: [RunRecords] = []
+
   public init() {}
+
+  /// The records of the period with this index.
+  public subscript(period index: Int) -> RunRecords {
+    get { index < periods.count ? periods[index] : RunRecords() }
+    _modify {
+      while periods.count <= index { periods.append(RunRecords()) }
+      yield &periods[index]
+    }
+  }
 
   /// Adds `amount` to a counter, which starts at zero.
   public mutating func count(
@@ -75,10 +86,21 @@ public struct RunRecords: Sendable {
     markCutShort(metric, labels, age: SimDuration(nanoseconds: value), window: window)
   }
 
+  /// Adds `samples` to a distribution, unless there are none.
+  public mutating func merge(
+    _ metric: Metric, _ labels: Labels, _ samples: Histogram, phase: RunPhase? = nil
+  ) {
+    guard samples.count > 0 else { return }
+    let key = MetricSeriesKey(metric: metric, labels: labels, phase: phase)
+    distributions[key, default: Histogram()].merge(samples)
+    distributions[key]?.pack()
+  }
+
   /// Adds the metrics and violations of `other`, whose series must differ from these.
   public mutating func merge(_ other: RunRecords) {
     metrics += other.sortedMetrics() + other.sortedMetrics(ofPhases: true)
     downtimes += other.downtimes
+    for (index, records) in other.periods.enumerated() { self[period: index].merge(records) }
     cutShort.merge(other.cutShort) { own, _ in own }
     for violation in other.violations { addViolation(violation) }
   }

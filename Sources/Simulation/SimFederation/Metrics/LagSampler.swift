@@ -8,13 +8,14 @@ import FedsimSimKernel
 
 /// Samples the causes of replication lag, and detects a federation that cannot keep up.
 public struct LagSampler: Sendable {
-  /// The copies that are missing between two regions for one cause, in one phase of the run.
+  /// The copies that are missing between two regions for one cause.
   private struct Backlog: Hashable, Sendable {
     let from: Int
     /// The importer's region; nil for changes that a hub has not placed yet.
     let to: Int?
     let cause: LagCause
-    let phase: RunPhase
+    /// Whether a partition interrupts the way between clusters that are all up.
+    let isPartition: Bool
   }
 
   @Indirect private var setup: FederationSetup
@@ -26,7 +27,7 @@ public struct LagSampler: Sendable {
   /// the total lag that the cause accounts for.
   private var waiting: [LagCause: Int64] = [:]
   /// The same by place and phase; nil in a run that nothing disturbs.
-  private var backlogs: [Backlog: Int64]?
+  private var backlogs: ByRunPart<[Backlog: Int64]>?
   private var overload = OverloadMeter()
   /// Whether the last sample found copies that a cluster lacked because of an outage.
   private var hadOutage: Bool = false
@@ -34,7 +35,7 @@ public struct LagSampler: Sendable {
   private var areWorkersHeldByOutage: Bool = false
 
   public init(_ federation: FederationState, isDisturbed: Bool = false) {
-    backlogs = isDisturbed ? [:] : nil
+    backlogs = isDisturbed ? ByRunPart([:]) : nil
     let (setup, hasServices) = (federation.setup, federation.plan.exportsServices)
     self.setup = setup
     let clusters = (0..<setup.clusterCount).map { ClusterID($0) }
@@ -48,7 +49,7 @@ public struct LagSampler: Sendable {
 
   /// Attributes every copy that is missing now to the cause of its delay.
   public mutating func sample(
-    _ transport: FederationTransport, _ ledger: StalenessLedger, in phase: RunPhase,
+    _ transport: FederationTransport, _ ledger: StalenessLedger, in part: RunPart,
     _ engine: Engine
   ) {
     samplesToSkip -= 1
@@ -60,10 +61,13 @@ public struct LagSampler: Sendable {
       guard count > 0 else { return }
       missing[cause, default: 0] += Int64(count)
       guard backlogs != nil else { return }
+      let isPartition =
+        cause == .outage
+        && isPartitioned(FederationLink(origin: from, importer: to ?? from), transport, engine)
       let backlog = Backlog(
         from: engine.region(of: from), to: to.map { engine.region(of: $0) }, cause: cause,
-        phase: phase)
-      backlogs?[backlog, default: 0] += Int64(count)
+        isPartition: isPartition)
+      backlogs?[part][backlog, default: 0] += Int64(count)
     }
     var copies = 0
     // The longest backlog of any cluster that is up and reachable.
@@ -139,11 +143,26 @@ public struct LagSampler: Sendable {
     _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     for (from, to) in hops(of: link) {
-      let paths = [transport.path(from: from, to: to), transport.path(from: to, to: from)]
-      let isCut = paths.compactMap(\.self).contains(where: engine.network.isCut)
+      let isCut = isCut(from, to, transport, engine)
       if isCut || isDown(from, transport, engine) || isDown(to, transport, engine) { return true }
     }
     return false
+  }
+
+  /// Returns whether the way of `link` is cut although all of its clusters have a leader.
+  private func isPartitioned(
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let hops = hops(of: link)
+    return hops.contains { isCut($0, $1, transport, engine) }
+      && hops.flatMap { [$0, $1] }.allSatisfy { engine.groups[$0].reachableLeader != nil }
+  }
+
+  private func isCut(
+    _ one: ClusterID, _ other: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let paths = [transport.path(from: one, to: other), transport.path(from: other, to: one)]
+    return paths.compactMap(\.self).contains(where: engine.network.isCut)
   }
 
   /// Returns what currently delays the copies on `link`.
@@ -257,10 +276,15 @@ public struct LagSampler: Sendable {
     overload.addMetrics(cluster: "federation", to: &records)
     addSharesSoFar(as: nil, to: &records)
     // The counters are sums, and `RunRecords` sorts them.
-    for (backlog, count) in (backlogs ?? [:]).ordered(by: { $0.value < $1.value }) {
-      let labels = plan.labels(from: backlog.from, to: backlog.to, kind: backlog.cause.rawValue)
-      records.count(.lagBy, labels, count)
-      records.count(.lagBy, labels, count, phase: backlog.phase)
+    for (part, counts) in backlogs?.all ?? [] {
+      for (backlog, count) in counts.ordered(by: { $0.value < $1.value }) {
+        let place = plan.labels(from: backlog.from, to: backlog.to)
+        let labels = place.with(kind: backlog.cause.rawValue)
+        records.count(.lagBy, labels, count)
+        records.count(.lagBy, labels, count, phase: part.phase)
+        let exact = backlog.isPartition ? place.with(kind: Blocker.partition.rawValue) : labels
+        records.count(.lagBy, exact, count, at: part.position)
+      }
     }
   }
 

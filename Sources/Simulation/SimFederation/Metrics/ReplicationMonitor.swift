@@ -147,10 +147,12 @@ public struct ReplicationMonitor: Sendable {
     if sample.lag > Self.convergedLag { lastLateArrival = time }
     engine.trace(.replicated(sample, dueAt: time - sample.lag))
     guard sample.acknowledgedAt >= engine.measuredFrom else { return }
-    let from = engine.region(of: ClusterID(Int(sample.source.index)))
-    let to = engine.region(of: ClusterID(Int(sample.replica.index)))
+    let link = FederationLink(
+      origin: ClusterID(Int(sample.source.index)), importer: ClusterID(Int(sample.replica.index)))
+    let (from, to) = (engine.region(of: link.origin), engine.region(of: link.importer))
     engine.record(
-      .replicated(from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt))
+      .replicated(
+        from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt, link: link))
     guard slices.contains(sample.key) else { return }
     let labels = Labels([.init(.to, engine.plan.regions[to].name)])
     engine.emit(.sample(.discoveryLag, labels, sample.lag.nanoseconds))

@@ -376,8 +376,8 @@ public struct CommitNumber: Hashable, Sendable, BitwiseCopyable {
 
 /// The direction of replication from one cluster to another.
 public struct FederationLink: Hashable, Sendable {
-  var origin: ClusterID
-  var importer: ClusterID
+  public var origin: ClusterID
+  public var importer: ClusterID
 
   public init(origin: ClusterID, importer: ClusterID) {
     self.origin = origin

@@ -36,8 +36,8 @@ struct WatchObserver: Sendable {
     var pending: Int64 = 0
     /// The delays since the write was due and since it was committed, by writing region and window.
     var delays: [[(total: Histogram, sinceCommit: Histogram)]]
-    /// The delays since the write was due, by writing region and phase.
-    var delaysByPhase: [[Histogram]]
+    /// The delays since the write was due, by writing region.
+    var delaysByPart: [ByRunPart<Histogram>]
 
     func labels(from writer: Int, _ plan: Plan) -> Labels {
       let place = plan.labels(cluster: cluster, from: writer, to: region)
@@ -73,7 +73,7 @@ struct WatchObserver: Sendable {
         WatchMeasurements(
           cluster: load.cluster, region: load.plan.region, load: isByLoad ? load.plan.name : nil,
           delays: delays,
-          delaysByPhase: delays.map { _ in RunPhase.allCases.map { _ in Histogram() } }))
+          delaysByPart: delays.map { _ in ByRunPart() }))
     }
     tallies = tallies.ordered { $0.cluster < $1.cluster }
   }
@@ -188,12 +188,12 @@ struct WatchObserver: Sendable {
     let (load, commit) = (watchers[watcher].load, origin.commit)
     recordDelay(
       of: origin, from: engine.plan.loads[writer.load].region, to: watcher, until: engine.now,
-      in: engine.phase(ofRequestFrom: origin.intended))
+      in: engine.disruptions.part(ofRequestFrom: origin.intended))
     let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
     let parts = LatencySplit.parts(
       of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
     )
-    clients.recordWatchEvent(of: load, parts, latency: engine.now - origin.intended, commit)
+    clients.recordWatchEvent(of: load, parts, due: origin.intended, at: engine.now, commit)
     let route = WriteToWatcherPath(
       watcher: load, writer: writer.load, writeMember: writer.member,
       leader: engine.groups[engine.cluster(of: member)].member(of: commit.leader),
@@ -203,10 +203,10 @@ struct WatchObserver: Sendable {
 
   private mutating func recordDelay(
     of origin: ChangeLog.Origin, from region: Int, to watcher: Int, until end: SimTime,
-    in phase: RunPhase
+    in part: RunPart
   ) {
     let (tally, delay) = (watchers[watcher].tally, end - origin.intended)
-    tallies[tally].delaysByPhase[region][phase.index].record(delay.nanoseconds)
+    tallies[tally].delaysByPart[region][part].record(delay.nanoseconds)
     longestDelay.record(delay, to: tallies[tally].region, madeAt: origin.intended)
     let sinceCommit = end - min(origin.commit.committed, end)
     for window in windows.all.indices where windows.contain(origin.intended, window) {
@@ -234,9 +234,11 @@ struct WatchObserver: Sendable {
         // An event that has only just left says nothing about the delay yet.
         guard end - origin.intended >= OutageMeter.shortestOutage else { continue }
         let source = engine.plan.loads[writer.load].region
-        recordDelay(
-          of: origin, from: source, to: index, until: end,
-          in: engine.phase(ofRequestFrom: origin.intended))
+        let part = engine.disruptions.part(ofRequestFrom: origin.intended)
+        recordDelay(of: origin, from: source, to: index, until: end, in: part)
+        if let period = part.position.period {
+          results[period: period].markUnrecovered(.watchDelay, .none, age: end - origin.intended)
+        }
         let labels = tallies[watcher.tally].labels(from: source, engine.plan)
         markCutShort(origin, labels, at: end, in: &results)
         let region = engine.plan.regions[tallies[watcher.tally].region].name
@@ -275,9 +277,7 @@ struct WatchObserver: Sendable {
     for tally in tallies {
       for (from, delays) in tally.delays.enumerated() {
         let labels = tally.labels(from: from, engine.plan)
-        for (phase, delay) in zip(RunPhase.allCases, tally.delaysByPhase[from]) {
-          results.add(.watchDelay, labels, delay, phase: phase)
-        }
+        results.addParts(.watchDelay, labels, tally.delaysByPart[from])
         for (window, delay) in zip(windows.all, delays) {
           results.add(.watchDelay, labels, delay.total, window: window)
           results.add(.watchCommitDelay, labels, delay.sinceCommit, window: window)

@@ -14,21 +14,32 @@ extension ClientMetrics {
 
   /// Updates the stage of every region whose clients have been without an answer for a while.
   mutating func sampleDowntime(_ context: ClientContext, _ clusters: ClusterMetrics) {
-    let now = context.now
     for load in (0..<loads.count).lazy.map(LoadIndex.init) {
-      let (cluster, region) = (loads[load].cluster, loads[load].region)
-      for i in outages[cluster][region].meters.indices {
-        guard let start = outages[cluster][region].meters[i].gapStart,
-          now - start >= Self.shortestGap,
-          var request = outages[cluster][region].meters[i].newest, request.load == load
-        else { continue }
-        if context.operations.contains(request.id) {
-          request = RequestSnapshot(request.id, context.operations[request.id])
-        }
-        let stage = context.downtimeStage(of: request, in: phases.current, clusters)
-        outages[cluster][region].meters[i].enter(
-          .init(stage: stage, member: request.member), at: now)
+      let (cluster, target) = (loads[load].cluster, loads[load].target)
+      sampleDowntime(of: load, at: cluster, context, clusters)
+      if target != cluster { sampleDowntime(of: load, at: target, context, clusters) }
+    }
+  }
+
+  private mutating func sampleDowntime(
+    of load: LoadIndex, at cluster: ClusterID, _ context: ClientContext, _ clusters: ClusterMetrics
+  ) {
+    let (now, region) = (context.now, loads[load].region)
+    // The meters often wait for the same request.
+    var known: (request: OperationID, stage: DowntimeStage)?
+    for i in outages[cluster][region].meters.indices {
+      guard let start = outages[cluster][region].meters[i].gapStart,
+        now - start >= Self.shortestGap,
+        var request = outages[cluster][region].meters[i].newest, request.load == load
+      else { continue }
+      if context.operations.contains(request.id) {
+        request = RequestSnapshot(request.id, context.operations[request.id])
       }
+      if known?.request != request.id { known = nil }
+      let stage = known?.stage ?? context.downtimeStage(of: request, in: phases.current, clusters)
+      known = (request.id, stage)
+      outages[cluster][region].meters[i].enter(
+        .init(stage: stage, member: request.member), at: now, periods)
     }
   }
 }

@@ -8,6 +8,8 @@ struct DowntimeTally: Sendable {
   struct Wait: Hashable, Sendable {
     var stage: DowntimeStage
     var member: MemberIndex
+    /// Where the outage began; set when it is counted.
+    var position: PeriodPosition = .outside
   }
 
   typealias Durations = [(wait: Wait, time: SimDuration)]
@@ -17,6 +19,8 @@ struct DowntimeTally: Sendable {
   /// The finished stages of the current gap, which may or may not turn out to be an outage.
   private var open: Durations = []
   private var current: (wait: Wait, since: SimTime)?
+  /// The latest finished stage of the current gap, other than a pause.
+  private var latestObstacle: (stage: DowntimeStage, end: SimTime)?
   /// What held up the end of the latest outage; nil before the first.
   private(set) var finalStage: DowntimeStage?
 
@@ -31,15 +35,45 @@ struct DowntimeTally: Sendable {
       return
     }
     Self.add(now - since, to: previous, in: &open)
+    if previous.stage != .clientPause { latestObstacle = (previous.stage, now) }
     current = (wait, now)
+  }
+
+  /// Records that the newest request, which was `sent` at that time, has failed at `now`. The pauses
+  /// before it were then no recovery, and belong to the cause of its failure.
+  mutating func recordFailure(ofRequestSentAt sent: SimTime, now: SimTime) {
+    guard case (var cause, let since)? = current else { return }
+    if cause.stage == .clientPause {
+      cause.stage = latestObstacle?.stage ?? .slowRequests
+    } else if cause.stage == .slowRequests, let latestObstacle,
+      latestObstacle.stage != .slowRequests, sent < latestObstacle.end
+    {
+      // The request was not slow. It did not survive the trouble that it had met.
+      cause.stage = .lostRequest
+    }
+    let pauses = open.filter { $0.wait.stage == .clientPause }.reduce(.zero) { $0 + $1.time }
+    open.removeAll { $0.wait.stage == .clientPause }
+    Self.add(pauses + (now - since), to: cause, in: &open)
+    current = (cause, now)
+  }
+
+  /// Returns the time of the current gap in which something other than latency held up requests.
+  func obstructedTime(until now: SimTime) -> SimDuration {
+    let all = open + (current.map { [($0.wait, now - $0.since)] } ?? [])
+    return all.filter { $0.wait.stage != .slowRequests }.reduce(.zero) { $0 + $1.time }
   }
 
   /// Ends the current gap and counts it as an outage. If no stage was entered, `fallback` gets all
   /// of the time.
-  mutating func count(from gapStart: SimTime, to end: SimTime, fallback: Wait) {
+  mutating func count(
+    from gapStart: SimTime, to end: SimTime, fallback: Wait, at position: PeriodPosition
+  ) {
     let (last, since) = current ?? (fallback, gapStart)
     Self.add(end - since, to: last, in: &open)
-    for (wait, time) in open { Self.add(time, to: wait, in: &total) }
+    for (wait, time) in open {
+      Self.add(
+        time, to: Wait(stage: wait.stage, member: wait.member, position: position), in: &total)
+    }
     // Clients pass through these stages with each request, whatever else they wait for.
     let isBrief = [.clientPause, .slowRequests, .lostRequest, .clientTimeout].contains(last.stage)
     finalStage = isBrief ? open.max { $0.time < $1.time }?.wait.stage : last.stage
@@ -49,7 +83,7 @@ struct DowntimeTally: Sendable {
   /// Ends the current gap without counting it.
   mutating func discard() {
     guard current != nil else { return }
-    (open, current) = ([], nil)
+    (open, current, latestObstacle) = ([], nil, nil)
   }
 
   private static func add(_ time: SimDuration, to wait: Wait, in durations: inout Durations) {

@@ -1,5 +1,6 @@
 import FedsimFederation
 import FedsimPlans
+import FedsimRaftCore
 import FedsimRaftHost
 import FedsimResults
 import FedsimSimClients
@@ -14,6 +15,8 @@ struct FailureDiagnosis: Sendable {
     let stage: DowntimeStage
     let from: SimTime
     var until: SimTime = .distantFuture
+    /// The period in or after which it began.
+    let period: Int?
   }
 
   private struct Route: Hashable, Sendable {
@@ -23,7 +26,6 @@ struct FailureDiagnosis: Sendable {
 
   private struct Failure: Hashable, Sendable {
     let route: Route
-    let phase: RunPhase
     /// The state of the member; nil if it was healthy.
     let stage: DowntimeStage?
     let error: RequestFailure
@@ -37,13 +39,15 @@ struct FailureDiagnosis: Sendable {
   private let loads: [LoadIndex]
   private let clusters: [ClusterID]
   private var troubles: IndexedTable<MemberIndex, [Trouble]>
-  /// The total length of each member's finished troubles.
-  private var totals: IndexedTable<MemberIndex, TimeByCause<DowntimeStage>>
+  /// The total length of each member's finished troubles, by their period.
+  private var totals: IndexedTable<MemberIndex, [Int?: TimeByCause<DowntimeStage>]>
+  /// The latest period.
+  var period: Int?
   /// The time of the latest sample at which each route was cut. Never iterated.
   private var lastCut: [Route: SimTime] = [:]
   /// The same for the wait for a retransmission after a cut.
   private var lastBackoff: [Route: SimTime] = [:]
-  private var failures: [Failure: Int64] = [:]
+  private var failures: ByRunPart<[Failure: Int64]> = ByRunPart([:])
   /// The first failed read or write of each load. Never iterated.
   private var firstFailures: [LoadIndex: (due: SimTime, isRead: Bool)] = [:]
 
@@ -56,15 +60,23 @@ struct FailureDiagnosis: Sendable {
     let owners = loads.isEmpty ? [] : [plan.federation?.owner].compactMap(\.self)
     self.clusters = Set(loads.map { clusters[$0] } + owners).ordered()
     troubles = IndexedTable(repeating: [], count: engine.members.count)
-    totals = IndexedTable(repeating: TimeByCause(), count: engine.members.count)
+    totals = IndexedTable(repeating: [:], count: engine.members.count)
   }
 
   mutating func sample(_ context: ClientContext, _ metrics: ClusterMetrics) {
     for cluster in clusters {
       let leader = context.engine.groups[cluster].reachableLeader
       let common = leader == nil ? context.leaderlessStage(of: cluster, metrics) : nil
+      let hasTransferee = leader.map { context.engine.members[$0].node.leadTransferee != .none }
+      let isHandingOver = hasTransferee ?? metrics.isTransferring(cluster)
       for member in context.engine.groups[cluster].members {
-        enter(context.trouble(of: member, under: leader) ?? common, member, at: context.now)
+        var stage = context.trouble(of: member, under: leader) ?? common
+        switch stage {
+        case nil where isHandingOver, .detection where isHandingOver: stage = .handover
+        case .unknownLeader where isHandingOver || isInHandover(member): stage = .handover
+        default: break
+        }
+        enter(stage, member, at: context.now)
       }
     }
     guard context.engine.disruptions.hasOccurred else { return }
@@ -79,25 +91,30 @@ struct FailureDiagnosis: Sendable {
     }
   }
 
+  private func isInHandover(_ member: MemberIndex) -> Bool {
+    troubles[member].last.map { $0.stage == .handover && $0.until == .distantFuture } ?? false
+  }
+
   private mutating func enter(_ stage: DowntimeStage?, _ member: MemberIndex, at now: SimTime) {
     if let current = troubles[member].last, current.until == .distantFuture {
       guard current.stage != stage else { return }
       troubles[member][troubles[member].count - 1].until = now
-      totals[member].add(now - current.from, to: current.stage)
+      totals[member][current.period, default: TimeByCause()].add(
+        now - current.from, to: current.stage)
     }
     guard let stage else { return }
     if troubles[member].count == Self.historyLength { troubles[member].removeFirst() }
-    troubles[member].append(Trouble(stage: stage, from: now))
+    troubles[member].append(Trouble(stage: stage, from: now, period: period))
   }
 
-  /// Counts a `request` of `phase` that has failed at `end`.
-  mutating func record(_ request: Operation, endedAt end: SimTime, in phase: RunPhase) {
+  /// Counts a `request` of `part` that has failed at `end`.
+  mutating func record(_ request: Operation, endedAt end: SimTime, in part: RunPart) {
     guard request.kind != .call, loads.contains(request.load) else { return }
     let route = Route(load: request.load, member: request.member)
     let failure = Failure(
-      route: route, phase: phase, stage: stage(of: request, on: route, until: end),
+      route: route, stage: stage(of: request, on: route, until: end),
       error: request.failure ?? .unanswered)
-    failures[failure, default: 0] += 1
+    failures[part][failure, default: 0] += 1
     let canBeTraced = ![.lease, .watch, .resolve].contains(request.kind)
     if canBeTraced, request.intended < firstFailures[request.load]?.due ?? .distantFuture {
       firstFailures[request.load] = (request.intended, request.kind.isRead)
@@ -141,12 +158,14 @@ struct FailureDiagnosis: Sendable {
       plan.labels(cluster: context.loads[load].cluster, region: plan.loads[load].region)
     }
     // The counters are sums, and `RunRecords` sorts them.
-    for (failure, count) in failures.ordered(by: { $0.value < $1.value }) {
-      let own = labels(of: failure.route.load)
-        .with(kind: failure.stage?.rawValue ?? failure.error.text)
-        .adding(.to, names[failure.route.member.number])
-      records.count(.failedBy, own, count)
-      records.count(.failedBy, own, count, phase: failure.phase)
+    for (part, counts) in failures.all {
+      for (failure, count) in counts.ordered(by: { $0.value < $1.value }) {
+        let own = labels(of: failure.route.load)
+          .with(kind: failure.stage?.rawValue ?? failure.error.text)
+          .adding(.to, names[failure.route.member.number])
+        records.count(.failedBy, own, count)
+        records.count(.failedBy, own, count, in: part)
+      }
     }
     for load in loads {
       guard let first = firstFailures[load] else { continue }
@@ -156,13 +175,17 @@ struct FailureDiagnosis: Sendable {
     }
     for member in troubles.indices {
       enter(nil, member, at: end)
-      for stage in [DowntimeStage.memberCutOff, .reconnecting] where totals[member][stage] > .zero {
+      for stage in [DowntimeStage.memberCutOff, .reconnecting] {
         let place = plan.labels(
           cluster: context.engine.cluster(of: member), region: context.engine.region(of: member),
           kind: stage.rawValue)
-        records.add(
-          place.adding(.to, names[member.number]),
-          [.outOfContact: totals[member][stage].nanoseconds])
+        let labels = place.adding(.to, names[member.number])
+        for (period, times) in totals[member].ordered(by: { $0.key ?? -1 < $1.key ?? -1 })
+        where times[stage] > .zero {
+          records.count(.outOfContact, labels, times[stage].nanoseconds)
+          guard let period else { continue }
+          records[period: period].count(.outOfContact, labels, times[stage].nanoseconds)
+        }
       }
     }
   }

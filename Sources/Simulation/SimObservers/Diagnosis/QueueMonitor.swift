@@ -24,8 +24,8 @@ struct QueueMonitor: Sendable {
 
   private typealias QueueWait = (queue: QueueLocation, wait: SimDuration)
 
-  /// The waits in each queue, by the index of the run's phase.
-  private var waits: [QueueLocation: [Histogram]] = [:]
+  /// The waits in each queue.
+  private var waits: [QueueLocation: ByRunPart<Histogram>] = [:]
   private var overloads: IndexedTable<ClusterID, OverloadMeter>
   /// The requests of each cluster, without those of loads that had no member to serve them.
   private var totals: IndexedTable<ClusterID, OverloadMeter.Totals>
@@ -56,15 +56,16 @@ struct QueueMonitor: Sendable {
     _ context: ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
   ) {
     let plan = context.engine.plan
+    let part = metrics.part(at: context.now)
     let links = Self.linkQueueWaits(context.engine)
-    record(links + Self.addedDelays(context.engine), in: metrics.phases.current)
+    record(links + Self.addedDelays(context.engine), in: part)
     for (cluster, loads) in clients {
       // A federation with one owner executes all writes in the owner's cluster.
       let isLocal = loads.allSatisfy { plan.loads[$0].apiServerZone != nil }
       let owner = isLocal ? cluster : plan.federation?.owner ?? cluster
       var queues = Self.memberQueueWaits(of: cluster, context)
       if owner != cluster { queues += Self.memberQueueWaits(of: owner, context) }
-      record(queues, in: metrics.phases.current)
+      record(queues, in: part)
       let absent = context.engine.groups[cluster].members.filter { !Self.isKeepingUp($0, context) }
       let elapsed = Double(max(1, (context.now - totals[cluster].time).nanoseconds)) / 1e9
       totals[cluster].time = context.now
@@ -95,10 +96,9 @@ struct QueueMonitor: Sendable {
     }
   }
 
-  private mutating func record(_ queues: [QueueWait], in phase: RunPhase) {
+  private mutating func record(_ queues: [QueueWait], in part: RunPart) {
     for (queue, wait) in queues {
-      waits[queue, default: RunPhase.allCases.map { _ in Histogram() }][phase.index]
-        .record(wait.nanoseconds)
+      waits[queue, default: ByRunPart()][part].record(wait.nanoseconds)
     }
   }
 
@@ -218,13 +218,11 @@ struct QueueMonitor: Sendable {
   }
 
   func addMetrics(_ plan: Plan, to records: inout RunRecords) {
-    for (queue, byPhase) in waits.ordered(by: { $0.key < $1.key }) {
+    for (queue, parts) in waits.ordered(by: { $0.key < $1.key }) {
       let labels = plan.labels(from: queue.from, to: queue.to, kind: queue.kind.rawValue)
       let metric: Metric = queue.kind == .linkDelay ? .addedDelay : .queueWait
-      records.add(metric, labels, byPhase.reduce(into: Histogram()) { $0.merge($1) })
-      for (phase, histogram) in zip(RunPhase.allCases, byPhase) {
-        records.add(metric, labels, histogram, phase: phase)
-      }
+      records.add(metric, labels, parts.whole)
+      records.addParts(metric, labels, parts)
     }
     for (cluster, _) in clients {
       overloads[cluster].addMetrics(cluster: plan.groups[cluster].name, to: &records)

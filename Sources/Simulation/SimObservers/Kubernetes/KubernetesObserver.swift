@@ -165,7 +165,9 @@ struct KubernetesObserver: Sendable {
     of user: Int, isApply: Bool, began: SimTime, _ failure: CommandFailureKind?, _ engine: Engine
   ) {
     let labels = recorder.labels(region: plan.userRegions[user])
-    let isInFault = engine.phase(ofRequestFrom: began) == .fault
+    let part = engine.disruptions.part(ofRequestFrom: began)
+    let isInFault = part.phase == .fault
+    recorder.records.count(.apiCommands, labels, 1, at: part.position)
     recorder.count(.apiCommands, labels)
     recorder.series.add(1, to: .apiCommands, labels, at: began)
     if isInFault { commandsInFault[user].all += 1 }
@@ -179,6 +181,8 @@ struct KubernetesObserver: Sendable {
     gaps[user].latestFailure = failure
     let cause = state.cause(ofFailureFor: user)?.rawValue ?? failure.rawValue
     recorder.count(.apiRootCauses, labels.with(kind: cause))
+    recorder.records.count(.apiRootCauses, labels.with(kind: cause), 1, at: part.position)
+    recorder.records.count(.apiFailed, labels, 1, at: part.position)
   }
 
   private mutating func recordCall(
@@ -210,8 +214,8 @@ struct KubernetesObserver: Sendable {
     _ metric: Metric, _ labels: Labels, began: SimTime, _ engine: Engine
   ) {
     recorder.sample(metric, labels, since: began)
-    let phase = engine.phase(ofRequestFrom: began)
-    recorder.records.sample(metric, labels, (recorder.now - began).nanoseconds, phase: phase)
+    let part = engine.disruptions.part(ofRequestFrom: began)
+    recorder.records.sample(metric, labels, (recorder.now - began).nanoseconds, in: part)
   }
 
   private mutating func recordTimeWithoutManager(_ kind: ManagerKind) {

@@ -31,9 +31,9 @@ struct InjectedFault: Sendable {
       system.engine.recordRegionFault(in: region, begins: begins, affectsMembers: affectsMembers)
     }
     if begins {
-      system.engine.beginDisruption(plan.kind.isInstant ? .instant : .temporary)
+      system.engine.beginDisruption(plan.kind.isInstant ? .instant : .temporary, by: .fault(index))
     } else {
-      system.engine.endDisruption()
+      system.engine.endDisruption(by: .fault(index))
     }
     emit(begins ? .faultStarted : .faultEnded, &system.engine)
     system.context.federation?.attributeToNewestFault(system.context.engine)

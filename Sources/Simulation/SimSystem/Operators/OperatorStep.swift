@@ -48,7 +48,7 @@ struct OperatorStep: Sendable {
     } else if plan.isRollout {
       system.notifyClients(of: .rolloutDue(index))
     } else {
-      system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
+      system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary, by: .step(index))
       system.context.federation?.watchLeases(&system.context.engine)
       emit(.stepStarted, plan.text, &system.engine)
     }
@@ -151,7 +151,7 @@ struct OperatorStep: Sendable {
 
   private mutating func end(failure: String?, _ engine: inout Engine) {
     phase = .ended
-    if !plan.isMishap, !plan.isRollout { engine.endDisruption() }
+    if !plan.isMishap, !plan.isRollout { engine.endDisruption(by: .step(index)) }
     if let group = plan.group { engine.updateReachableLeader(of: ClusterID(group)) }
     let labels = engine.plan.labels(of: plan)
     engine.emit(.count(.stepsFailed, labels, failure == nil ? 0 : 1))

@@ -8,71 +8,89 @@ import FedsimSimKernel
 struct CallLegs: Sendable {
   private struct Times: Sendable {
     var entry: SimDuration = .zero
-    /// The time by the server's region; empty until the service is called.
+    /// The time by the server's region, up to the last region that was called.
     var hops: [SimDuration] = []
     var commit: SimDuration = .zero
+
+    mutating func addHop(_ time: SimDuration, to region: Int) {
+      while hops.count <= region { hops.append(.zero) }
+      hops[region] += time
+    }
+  }
+
+  private struct Totals: Sendable {
+    /// The attempts by load, and the times by load * `serviceCount` + service.
+    var attempts: [Int64]
+    var times: [Times]
   }
 
   private let serviceCount: Int
   /// The region of each place.
   private let regions: [Int]
-  private let loadCount: Int
-  /// The attempts by slot, which is phase * `loadCount` + load.
-  private var attempts: [Int64]
-  /// The times by slot * `serviceCount` + service.
-  private var times: [Times]
+  private var totals: ByRunPart<Totals>
 
   init(_ plan: Plan, _ network: CallNetwork) {
     regions = network.places.map(\.region)
     serviceCount = plan.services.count
-    loadCount = plan.loads.count
-    attempts = Array(repeating: 0, count: RunPhase.allCases.count * loadCount)
-    times = Array(repeating: Times(), count: attempts.count * serviceCount)
+    let times = Array(repeating: Times(), count: plan.loads.count * serviceCount)
+    totals = ByRunPart(Totals(attempts: plan.loads.map { _ in 0 }, times: times))
   }
 
-  /// Returns the slot of `call`; nil if it is not measured.
-  private func slot(of call: CallAttempt, _ engine: Engine) -> Int? {
-    guard call.began >= engine.measuredFrom else { return nil }
-    return engine.phase(ofRequestFrom: call.began).index * loadCount + call.load.number
+  /// Returns the part of the run that `call` belongs to; nil if it is not measured.
+  private func part(of call: CallAttempt, _ engine: Engine) -> RunPart? {
+    call.began >= engine.measuredFrom ? engine.disruptions.part(ofRequestFrom: call.began) : nil
   }
 
   mutating func recordEnd(of call: CallAttempt, _ engine: Engine) {
-    if let slot = slot(of: call, engine) { attempts[slot] += 1 }
+    if let part = part(of: call, engine) { totals[part].attempts[call.load.number] += 1 }
   }
 
   /// Adds `time` to a `leg` of the service that has `call`.
   mutating func add(_ time: SimDuration, to leg: CallLeg, of call: CallAttempt, _ engine: Engine) {
-    guard let slot = slot(of: call, engine) else { return }
-    let index = slot * serviceCount + call.server.service
+    guard let part = part(of: call, engine) else { return }
+    let index = call.load.number * serviceCount + call.server.service
     switch leg {
-    case .entry: times[index].entry += time
-    case .hop:
-      if times[index].hops.isEmpty { times[index].hops = engine.plan.regions.map { _ in .zero } }
-      times[index].hops[regions[call.server.place]] += time
-    case .commit: times[index].commit += time
+    case .entry: totals[part].times[index].entry += time
+    case .hop: totals[part].times[index].addHop(time, to: regions[call.server.place])
+    case .commit: totals[part].times[index].commit += time
     }
   }
 
-  /// Reports the mean time of each leg that has any.
+  /// Reports the mean time of each leg that has any, in each phase and in each period.
   func finish(_ engine: Engine) {
-    for (index, own) in times.enumerated() where attempts[index / serviceCount] > 0 {
-      let (slot, service) = index.quotientAndRemainder(dividingBy: serviceCount)
-      let (phase, load) = (RunPhase.allCases[slot / loadCount], slot % loadCount)
-      let labels = engine.plan.labels(region: engine.plan.loads[load].region)
-        .adding(.load, engine.plan.loads[load].name)
-        .adding(.service, engine.plan.services[service].name)
-      func report(_ time: SimDuration, _ leg: CallLeg, _ labels: Labels) {
-        guard time > .zero else { return }
-        let (labels, mean) = (labels.with(kind: leg.rawValue), time.nanoseconds / attempts[slot])
+    for phase in RunPhase.allCases {
+      for (labels, mean) in means(in: { $0.phase == phase }, engine.plan) {
         engine.emit(
           phase == .normal
             ? .count(.callLeg, labels, mean) : .countInPhase(.callLeg, labels, mean, phase))
       }
-      report(own.entry, .entry, labels)
-      report(own.commit, .commit, labels)
-      for (region, time) in zip(engine.plan.regions, own.hops) {
-        report(time, .hop, labels.adding(.to, region.name))
+    }
+    for position in engine.disruptions.periods.positions {
+      for (labels, mean) in means(in: { $0.position == position }, engine.plan) {
+        engine.emit(.countInPeriod(.callLeg, labels, mean, position))
       }
     }
+  }
+
+  private func means(in isWanted: (RunPart) -> Bool, _ plan: Plan) -> [(Labels, Int64)] {
+    let parts = totals.all.filter { isWanted($0.part) }.map(\.value)
+    var means: [(Labels, Int64)] = []
+    for index in parts.first?.times.indices ?? 0..<0 {
+      let (load, service) = index.quotientAndRemainder(dividingBy: serviceCount)
+      let attempts = parts.reduce(0) { $0 + $1.attempts[load] }
+      func addMean(of leg: CallLeg, to target: Int? = nil, _ time: (Times) -> SimDuration?) {
+        let total = parts.reduce(0) { $0 + (time($1.times[index])?.nanoseconds ?? 0) }
+        guard total > 0, attempts > 0 else { return }
+        let labels = plan.labels(region: plan.loads[load].region, to: target, kind: leg.rawValue)
+          .adding(.load, plan.loads[load].name).adding(.service, plan.services[service].name)
+        means.append((labels, total / attempts))
+      }
+      addMean(of: .entry) { $0.entry }
+      addMean(of: .commit) { $0.commit }
+      for region in plan.regions.indices {
+        addMean(of: .hop, to: region) { $0.hops.dropFirst(region).first }
+      }
+    }
+    return means
   }
 }

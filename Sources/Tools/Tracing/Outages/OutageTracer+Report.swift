@@ -125,8 +125,7 @@ extension OutageTracer {
     let cluster = harm.labels[.cluster].map(plan.withoutProvider).flatMap {
       plan.groups.count > 1 && $0 != region ? " to \($0)" : nil
     }
-    let noun = harm.affectsAllRequests ? "request" : harm.labels[.operation] ?? "API write"
-    let requests = "\(noun)s\(region.map { " from \($0)" } ?? "")\(cluster ?? "")"
+    let requests = "\(harm.request)s\(region.map { " from \($0)" } ?? "")\(cluster ?? "")"
     let (calls, pods) = (
       "calls\(region.map { " in \($0)" } ?? "")",
       "pods\(harm.labels[.service].map { " of \($0)" } ?? "")"

@@ -1,0 +1,77 @@
+import FedsimResults
+
+/// The words for the times before, in and after a fault or a step. One of several periods is named.
+package struct PeriodWords: Sendable {
+  package private(set) var before: String = "before the fault"
+  package private(set) var during: String = "during the fault"
+  package private(set) var after: String = "after the fault"
+  /// The words that say what happens in the period, such as "while lis is cut off".
+  package private(set) var event: String = "from the fault on"
+  /// The same by its time alone, such as "during the fault at 20 s".
+  package private(set) var occasion: String = ""
+  /// Whether the run has other periods, from which these words tell the period apart.
+  package private(set) var isOneOfSeveral: Bool = false
+  private var labels: [String] = ["before the fault", "in the fault", "after the fault"]
+
+  /// Creates the words for `period`, or else for the one to which `outcome` is limited.
+  package init(_ outcome: Outcome, _ period: FaultPeriod? = nil) {
+    let all = outcome.periods
+    if outcome.faults.isEmpty {
+      (before, during, after) = (
+        "before the operator's step", "once the step has begun", "once the step is over"
+      )
+      (event, labels) = (during, ["before the step", "in the step", "after the step"])
+    } else if all.isEmpty, outcome.faults.contains(where: { $0.start != nil && $0.end == nil }) {
+      // In results before 0.8, service can become steady again although a fault stays in force.
+      (after, labels[2]) = ("later in the run", "later in the run")
+    }
+    guard let wanted = period ?? outcome.focus, let own = all.first(where: wanted.corresponds)
+    else { return }
+    let (events, noun) = (outcome.events(of: own), own.faults.isEmpty ? "step" : "fault")
+    let (clauses, texts) = (Set(events.map(\.clause)), Set(events.map(\.text)))
+    let time = "at \(Self.seconds(own.start)) s"
+    let unnamed = "the \(noun)\(events.count > 1 ? "s" : "") \(time)"
+    (isOneOfSeveral, occasion) = (all.count > 1, "during \(unnamed)")
+    if clauses.count == 1, let first = events.first, !first.clause.isEmpty {
+      // Other clauses can describe a moment, as in "the leader crashes".
+      let isLasting = first.kind != .other
+      let isAmbiguous = all.contains {
+        $0 != own && outcome.events(of: $0).first?.clause == first.clause
+      }
+      event =
+        "\(isLasting && !isAmbiguous ? "while" : "when") \(outcome.withoutProvider(first.clause))"
+      if isAmbiguous { event += " \(time)" }
+    } else {
+      event = isOneOfSeveral ? occasion : "during the \(noun)s"
+    }
+    guard isOneOfSeveral else { return }
+    (during, after) = (event, "after \(unnamed)")
+    let name = outcome.withoutProvider(events.first?.text ?? unnamed)
+    labels = [
+      "before", name + (texts.count > 1 ? " and \(texts.count - 1) more" : ""), "after \(name)",
+    ]
+  }
+
+  /// The words for `phase` in a sentence.
+  package subscript(phase: RunPhase) -> String { [before, during, after][phase.index] }
+
+  /// Returns the shorter words for `phase` above a column, such as "in the fault".
+  package func columnTitle(of phase: RunPhase) -> String { labels[phase.index] }
+
+  /// Returns the words for `phase` at the end of a label or a title.
+  package func label(of phase: RunPhase) -> String {
+    isOneOfSeveral ? self[phase] : columnTitle(of: phase)
+  }
+
+  private static func seconds(_ time: Int64) -> String {
+    let (whole, tenths) = (time / 100_000_000).quotientAndRemainder(dividingBy: 10)
+    return tenths == 0 ? "\(whole)" : "\(whole).\(tenths)"
+  }
+}
+
+extension Outcome {
+  fileprivate func events(of period: FaultPeriod) -> [FaultSummary] {
+    period.faults.filter(faults.indices.contains).map { faults[$0] }
+      + period.steps.filter(steps.indices.contains).map { steps[$0] }
+  }
+}

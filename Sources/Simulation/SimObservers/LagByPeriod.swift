@@ -1,0 +1,48 @@
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+import FedsimStatistics
+
+/// The replication lag between two regions, in each phase and each period.
+struct LagByPeriod: Sendable {
+  /// The lag of all changes. Those that waited for a cluster that was down count in no period.
+  private var lags: ByRunPart<Histogram> = ByRunPart()
+  /// The lag of those changes, and its part in which both clusters were up.
+  private var withOutage: ByRunPart<Histogram> = ByRunPart()
+  private var beyondOutage: ByRunPart<Histogram> = ByRunPart()
+  /// The period of the latest change that a fault has held up, and when that change arrived.
+  private var backlog: (period: Int, clearedAt: SimTime)?
+
+  /// Records a change of `part` that has waited `downtime` for a cluster, and returns its period.
+  mutating func record(
+    _ lag: SimDuration, madeAt made: SimTime, downtime: SimDuration, in part: RunPart
+  )
+    -> Int?
+  {
+    var part = part
+    if let backlog, made < backlog.clearedAt, part.position.period != backlog.period {
+      // The change has queued behind those of an earlier fault.
+      part.position = .after(backlog.period)
+    } else if case .during(let period) = part.position, lag >= OutageMeter.shortestOutage {
+      backlog = (period, made + lag)
+    }
+    let period = part.position.period
+    if downtime > .zero {
+      withOutage[part].record(lag.nanoseconds)
+      beyondOutage[part].record((lag - downtime).nanoseconds)
+      part.position = .outside
+    }
+    lags[part].record(lag.nanoseconds)
+    return period
+  }
+
+  func addMetrics(_ labels: Labels, to records: inout RunRecords) {
+    let all: [(Metric, ByRunPart<Histogram>)] = [
+      (.syncLag, lags), (.lagWithOutage, withOutage), (.lagBeyondOutage, beyondOutage),
+    ]
+    for (metric, parts) in all {
+      records.add(metric, labels, parts.whole)
+      records.addParts(metric, labels, parts)
+    }
+  }
+}

@@ -1,0 +1,57 @@
+import FedsimPlans
+import FedsimResults
+import FedsimSimClients
+import FedsimSimEngine
+import FedsimSimKernel
+
+/// The outages of one region's clients at one cluster.
+struct RegionOutages: Sendable {
+  /// The meters of `Metric.unserved` for reads, writes and all operations, followed by one for each
+  /// of `RequestClass.allCases`.
+  var meters: [OutageMeter]
+
+  var reads: OutageMeter { meters[0] }
+  var writes: OutageMeter { meters[1] }
+  var all: OutageMeter { meters[2] }
+
+  /// The meters of reads and of writes. Without any writes, keepalives take their place.
+  var directions: [OutageMeter] { [reads, writes.newest == nil ? all : writes] }
+
+  /// The meters of the kinds of request that were sent.
+  var kinds: [(kind: RequestClass, meter: OutageMeter)] {
+    zip(RequestClass.allCases, meters[3...]).filter { $1.newest != nil }.map { ($0, $1) }
+  }
+
+  init(from start: SimTime) {
+    meters = Array(repeating: OutageMeter(from: start), count: 3)
+    meters += RequestClass.allCases.map { _ in OutageMeter(from: start, isOfOneKind: true) }
+  }
+
+  /// Returns the index of the meter for the class of `kind`; nil for calls, which have their own.
+  static func meterIndex(of kind: LoadPlan.Operation) -> Int? {
+    switch kind {
+    case .put, .delete, .compareAndSwap, .txn, .deleteRange, .update: 3
+    case .linearizableGet, .linearizableRange, .watch: 4
+    case .serializableGet, .serializableRange: 5
+    case .resolve: 6
+    case .lease: 7
+    case .call: nil
+    }
+  }
+
+  /// Applies `change` to the meters of `Metric.unserved` that count requests of `kind`.
+  @inline(__always) mutating func updatePooled(
+    _ kind: LoadPlan.Operation, _ change: (inout OutageMeter) -> Void
+  ) {
+    switch kind {
+    case .lease: break
+    default: change(&meters[kind.isRead ? 0 : 1])
+    }
+    change(&meters[2])
+  }
+
+  /// Ends the current gaps because the clients are lost.
+  mutating func endGaps(at time: SimTime) { for i in meters.indices { meters[i].endGap(at: time) } }
+
+  mutating func finish(at end: SimTime) { for i in meters.indices { meters[i].finish(at: end) } }
+}
