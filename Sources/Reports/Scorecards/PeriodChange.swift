@@ -80,7 +80,8 @@ extension Scorecard {
 
   /// The longest lag, if it is no harm only because it was to a cluster that was down.
   package var lagToDownCluster: ScoreFigure? {
-    guard let figure = self[.lagLongest], figure.excused > 0, !showsHarm(.lagLongest),
+    guard let figure = self[.lagLongest], figure.excused > 0,
+      !showsHarm(.lagLongest) || stated(.lagLongest) != figure,
       let region = figure.filter[.to], figure.period != nil || struckRegions.contains(region)
     else { return nil }
     return figure.value ?? 0 >= 1_000_000_000 ? figure : nil

@@ -63,8 +63,8 @@ struct PeriodReader {
       let before = [usual] + after
       // A figure that is as high before and after a period is what an earlier fault has left.
       add(during, to: .of(quantity, .fault, isTail: isTail), since: usual, &card) { change, index in
-        index == 0 || before[index].isExceeded(by: change) ?? true
-          || after[index].isExceeded(by: change) ?? false
+        let sides = [before[index], after[index]].compactMap { $0.isExceeded(by: change) }
+        return index == 0 || sides.isEmpty || sides.contains(true)
       }
       guard !isTail || quantity.isRequest && !card.periods.isEmpty else { continue }
       // A p99 after a fault is of interest only if the recovery is worse than the fault.

@@ -29,27 +29,24 @@ package struct PeriodWords: Sendable {
     else { return }
     let (events, noun) = (outcome.events(of: own), own.faults.isEmpty ? "step" : "fault")
     let (clauses, texts) = (Set(events.map(\.clause)), Set(events.map(\.text)))
-    let time = "at \(Self.seconds(own.start)) s"
-    let unnamed = "the \(noun)\(events.count > 1 ? "s" : "") \(time)"
+    let time = Self.seconds(own.start)
+    let unnamed = events.count > 1 ? "the \(noun)s from \(time) s on" : "the \(noun) at \(time) s"
     (isOneOfSeveral, occasion) = (all.count > 1, "during \(unnamed)")
-    if clauses.count == 1, let first = events.first, !first.clause.isEmpty {
+    let others = all.filter { $0 != own }.flatMap(outcome.events).map(\.clause)
+    if clauses.count == 1, clauses.isDisjoint(with: others + [""]) {
       // Other clauses can describe a moment, as in "the leader crashes".
-      let isLasting = first.kind != .other
-      let isAmbiguous = all.contains {
-        $0 != own && outcome.events(of: $0).first?.clause == first.clause
-      }
-      event =
-        "\(isLasting && !isAmbiguous ? "while" : "when") \(outcome.withoutProvider(first.clause))"
-      if isAmbiguous { event += " \(time)" }
+      let conjunction = events[0].kind == .other ? "when" : "while"
+      event = "\(conjunction) \(outcome.withoutProvider(events[0].clause))"
     } else {
       event = isOneOfSeveral ? occasion : "during the \(noun)s"
     }
     guard isOneOfSeveral else { return }
-    (during, after) = (event, "after \(unnamed)")
-    let name = outcome.withoutProvider(events.first?.text ?? unnamed)
-    labels = [
-      "before", name + (texts.count > 1 ? " and \(texts.count - 1) more" : ""), "after \(name)",
-    ]
+    // A long description would crowd other findings out of a verdict.
+    during = event.split(separator: " ").count <= 7 ? event : occasion
+    after = "after \(unnamed)"
+    let name =
+      texts.count == 1 ? outcome.withoutProvider(events[0].text) : "\(events.count) \(noun)s"
+    labels = ["before", name, "after \(name)"]
   }
 
   /// The words for `phase` in a sentence.

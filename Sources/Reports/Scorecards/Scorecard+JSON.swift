@@ -46,7 +46,9 @@ extension Scorecard {
         .computed("metric", text) { $0.figure?.metric?.rawValue },
         .computed("stat", text) { $0.figure?.statistic.rawValue },
         .computed("worstRegion", text) { $0.figure?.region },
-        .computed("worstPeriod", .nullable(FaultPeriod.codec), .optional) { $0.figure?.period },
+        .computed("worstPeriod", .nullable(FaultPeriod.codec), .optional) {
+          $0.figure?.value == 0 ? nil : $0.figure?.period
+        },
       ]))
     return JSONCodec(schema: cells.schema) { card in
       cells.encode(rowsInJSON.map { ($0, card[$0]) })
@@ -61,8 +63,10 @@ extension FaultPeriod {
   package static var codec: JSONCodec<FaultPeriod> {
     let indexes = JSONCodec<[Int]>.list(.unsigned)
     return .object([
-      .computed("faults", indexes.described("Indexes in the scenario's faults.")) { $0.faults },
-      .computed("steps", indexes.described("Indexes in the scenario's steps.")) { $0.steps },
+      .computed("faults", indexes.described("Indexes in the result's scenario.faults.")) {
+        $0.faults
+      },
+      .computed("steps", indexes.described("Indexes in the result's scenario.steps.")) { $0.steps },
       .computed("startNs", JSONCodec<Int64>.integer) { $0.start },
       .computed("endNs", JSONCodec<Int64>.integer) { $0.end },
     ])

@@ -75,12 +75,12 @@ package struct Scorecard: Sendable {
     byPeriod[row.rawValue] = figures
   }
 
-  /// Gives `row` the worst of the `figures` of its periods. One that does harm is the worse.
-  mutating func takeWorstPeriod(among figures: [ScoreFigure], of row: ScoreRow) {
-    setFiguresByPeriod(figures, of: row)
+  /// Gives `row` the worst of the `candidates` of its periods. One that does harm is the worse.
+  mutating func takeWorstPeriod(among candidates: [ScoreFigure], of row: ScoreRow) {
+    setFiguresByPeriod(candidates, of: row)
     let harmed = changes.filter { $0.row == row && $0.isHarm }.map(\.figure.period)
-    let notable = figures.filter { $0.isUnanswered || harmed.contains($0.period) }
-    self[row] = (notable.isEmpty ? figures : notable).reduce(nil, ScoreFigure.worse)
+    let notable = candidates.filter { $0.isUnanswered || harmed.contains($0.period) }
+    self[row] = (notable.isEmpty ? candidates : notable).reduce(nil, ScoreFigure.worse)
   }
 
   /// Returns this scorecard with the figures of `period` in the rows that have them.

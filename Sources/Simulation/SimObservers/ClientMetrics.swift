@@ -146,8 +146,11 @@ struct ClientMetrics: Sendable {
     if case .outside = own { return own }
     let (target, region) = (loads[request.load].target, loads[request.load].region)
     guard let meter = RegionOutages.meterIndex(of: request.kind),
-      let outage = outages[target][region].meters[meter].positionOfOutage(
+      let start = outages[target][region].meters[meter].startOfOutage(
         at: request.intended, now: now),
+      let outage = periods.parts(ofOutageFrom: start, to: now).last(where: {
+        $0.from <= request.intended
+      })?.position,
       case .during = outage, outage != own
     else { return own }
     return succeeded ? .outside : outage
@@ -205,7 +208,7 @@ struct ClientMetrics: Sendable {
       quorumCompletedBy: decider)
   }
 
-  /// Counts a measured operation that has ended, and returns the part of the run to which it belongs.
+  /// Counts a measured operation that has ended, and returns its part of the run.
   private mutating func countOutcome(
     _ id: OperationID, _ operation: Operation, latency: SimDuration, succeeded: Bool
   ) -> RunPart {

@@ -47,7 +47,7 @@ struct FederationMetrics: Sendable {
       let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
       periodOfLastChange = lagByPeriod[from * regionCount + to].record(
         duration, madeAt: acknowledged, downtime: downtime,
-        in: engine.disruptions.part(ofRequestFrom: acknowledged))
+        in: engine.disruptions.part(ofRequestFrom: acknowledged), engine.disruptions.periods)
       for window in 1..<windows.all.count where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }

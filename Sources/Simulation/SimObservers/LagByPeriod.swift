@@ -15,12 +15,16 @@ struct LagByPeriod: Sendable {
 
   /// Records a change of `part` that has waited `downtime` for a cluster, and returns its period.
   mutating func record(
-    _ lag: SimDuration, madeAt made: SimTime, downtime: SimDuration, in part: RunPart
+    _ lag: SimDuration, madeAt made: SimTime, downtime: SimDuration, in part: RunPart,
+    _ periods: PeriodLog
   )
     -> Int?
   {
     var part = part
-    if let backlog, made < backlog.clearedAt, part.position.period != backlog.period {
+    let isInterrupted =
+      if case .during(let own) = part.position { periods.interrupts[own] } else { false }
+    if let backlog, !isInterrupted, made < backlog.clearedAt, part.position.period != backlog.period
+    {
       // The change has queued behind those of an earlier fault.
       part.position = .after(backlog.period)
     } else if case .during(let period) = part.position, lag >= OutageMeter.shortestOutage {

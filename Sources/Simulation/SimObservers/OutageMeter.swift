@@ -27,11 +27,10 @@ struct OutageMeter: Sendable {
   /// The request that was offered last.
   private(set) var newest: RequestSnapshot?
 
-  /// Where the current gap began, and where the latest outage did.
+  /// Where the current gap began.
   private var position: PeriodPosition = .outside
-  private var lastPosition: PeriodPosition = .outside
-  /// Whether a request has failed in the current gap.
-  private var hasFailure: Bool = false
+  /// Whether a request has failed in the current gap, or its fault stops or cuts something.
+  private var isInterrupted: Bool = false
   /// The length of the latest gap that was only a slow answer.
   private var slowAnswer: SimDuration = .zero
   /// Whether it measures `Metric.kindDowntime`, which tells slow answers from failures.
@@ -41,11 +40,13 @@ struct OutageMeter: Sendable {
     (lastSuccess, self.isOfOneKind) = (start, isOfOneKind)
   }
 
-  /// Returns where the outage began that was in progress at `time`; nil if there was none.
-  func positionOfOutage(at time: SimTime, now: SimTime) -> PeriodPosition? {
-    if let gapStart, gapStart <= time { return now - gapStart >= threshold ? position : nil }
-    guard let last = gaps.last else { return nil }
-    return last.from <= time.nanoseconds && time.nanoseconds < last.to ? lastPosition : nil
+  /// Returns the start of the outage that was in progress at `time`; nil if there was none.
+  func startOfOutage(at time: SimTime, now: SimTime) -> SimTime? {
+    if let gapStart, gapStart <= time { return now - gapStart >= threshold ? gapStart : nil }
+    guard let last = gaps.last, last.from <= time.nanoseconds, time.nanoseconds < last.to else {
+      return nil
+    }
+    return SimTime(nanoseconds: last.from)
   }
 
   /// The shortest gap that counts as an outage for clients with this latency.
@@ -68,7 +69,7 @@ struct OutageMeter: Sendable {
   }
 
   mutating func recordFailure(_ id: OperationID, _ operation: Operation, at now: SimTime) {
-    if firstOffer != nil { hasFailure = true }
+    if firstOffer != nil { isInterrupted = true }
     guard newest?.id == id else { return }
     newest = RequestSnapshot(id, operation)
     guard isOfOneKind, now < activeUntil else { return }
@@ -78,8 +79,12 @@ struct OutageMeter: Sendable {
   /// Attributes the current gap to `wait` from `now` on.
   mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime, _ periods: PeriodLog) {
     guard let gapStart, now < activeUntil else { return }
+    let parts = periods.parts(ofOutageFrom: gapStart, to: now)
+    var wait = wait
+    if parts.count > 1 { wait.position = parts[parts.count - 1].position }
     stages.enter(wait, at: now, gapStart: gapStart)
-    position = periods.position(ofOutageFrom: gapStart, to: now)
+    position = parts[0].position
+    if let period = position.period, periods.interrupts[period] { isInterrupted = true }
   }
 
   mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
@@ -105,13 +110,12 @@ struct OutageMeter: Sendable {
     let time = min(time, activeUntil)
     let gap = time - gapStart
     (longestGap, firstOffer) = (max(longestGap, gap), nil)
-    defer { (hasFailure, position) = (false, .outside) }
+    defer { (isInterrupted, position) = (false, .outside) }
     guard gap >= threshold, let member = newest?.member else { return stages.discard() }
     if isAnswered || gap < slowAnswer * 3, isMereLatency(gap, until: time) {
       slowAnswer = gap
       return stages.discard()
     }
-    lastPosition = position
     downtime += gap
     gaps.append(.init(from: gapStart.nanoseconds, to: time.nanoseconds))
     stages.count(
@@ -120,7 +124,7 @@ struct OutageMeter: Sendable {
 
   /// Returns whether a fault has only slowed down the requests of the current gap.
   private func isMereLatency(_ gap: SimDuration, until end: SimTime) -> Bool {
-    guard isOfOneKind, !hasFailure, case .during = position else { return false }
+    guard isOfOneKind, !isInterrupted, case .during = position else { return false }
     return stages.obstructedTime(until: end) * 2 < gap
   }
 }

@@ -25,9 +25,11 @@ extension PeriodLog {
 
   private func outages(of downtime: Downtime, in period: Int) -> Downtime? {
     var own = downtime
-    own.periods = downtime.periods.filter { outage in
+    own.periods = downtime.periods.flatMap { outage in
       let (start, end) = (SimTime(nanoseconds: outage.from), SimTime(nanoseconds: outage.to))
-      return position(ofOutageFrom: start, to: end).period == period
+      return parts(ofOutageFrom: start, to: end).filter { $0.position.period == period }.map {
+        ExpectRule.Window(from: $0.from.nanoseconds, to: $0.to.nanoseconds)
+      }
     }
     return own.periods.isEmpty ? nil : own
   }

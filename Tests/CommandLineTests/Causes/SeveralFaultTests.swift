@@ -50,11 +50,21 @@ final class SeveralFaultTests: XCTestCase {
     let report = try report(
       loads: "from: lis, timeout: 200ms, members: nearestOnly, \(Self.steady)",
       faults: "at: 10s, for: 16s, kind: partition, isolate: lis",
-      "at: 27s, for: 2s, kind: slowDisk, target: waw, extra: 10us")
-    XCTAssertGreaterThan(try seconds("apiDowntime", in: report), 19)
+      "at: 26200ms, for: 1s, kind: slowDisk, target: waw, extra: 10us")
+    XCTAssertGreaterThan(try seconds("apiDowntime", in: report), 17.2)
     XCTAssertGreaterThan(report["requestsFailedInFault"]?.value ?? 0, 980_000)
     XCTAssertEqual(report["requestsFailedInFault"]?.worstPeriod?.faults, [0])
     XCTAssertEqual(Set(report.causes.compactMap(\.period?.faults)), [[0]])
+  }
+
+  func testAFaultThatProlongsAnOutageTakesItOver() throws {
+    let report = try report(
+      loads: "from: lis, members: nearestOnly, \(Self.steady)",
+      faults: "at: 10s, for: 16s, kind: partition, isolate: lis",
+      "at: 27s, for: 30s, kind: pause, target: osl", "at: 27s, for: 30s, kind: pause, target: waw")
+    XCTAssertEqual(report.cause(of: "apiDowntime")?.kind, "noQuorum", report.screen)
+    XCTAssertEqual(report.cause(of: "apiDowntime")?.period?.faults, [1, 2])
+    XCTAssertTrue(report.screen.contains(/API downtime[ -]+17 s +3\d s/), report.screen)
   }
 
   func testEachSlowFaultHasItsColumnItsRateAndItsCause() throws {
@@ -64,7 +74,7 @@ final class SeveralFaultTests: XCTestCase {
       "at: 40s, for: 20s, kind: slowDisk, target: lis, extra: 100ms")
     // A write takes the slow round trip, the one to waw and the fsyncs, or half a second.
     XCTAssertEqual(try seconds("writeMedianInFault", in: report), 0.5, accuracy: 0.02)
-    XCTAssertTrue(report.screen.contains(/successes per second +12 +2 +\d/), report.screen)
+    XCTAssertTrue(report.screen.contains(/successes per second +12 +2(\.1)? +\d/), report.screen)
     XCTAssertTrue(report.screen.contains(/10 to 30 s +40 to 60 s/), report.screen)
     let causes = report.causes.filter { $0.row == "writeMedianInFault" }
     XCTAssertEqual(causes.map(\.kind), ["linkDelay", "slowDisk"])

@@ -68,7 +68,7 @@ final class HarmExtentTests: XCTestCase {
   func testSlowAnswersInBurstsHaveALatency() throws {
     let slow = "faults: [{ at: 5s, for: 20s, kind: slowDisk, target: a, extra: 1200ms }]"
     let card = try Scorecard(outcome(etcd(members: "a: 1", slow)))
-    XCTAssertGreaterThan(card[.apiDowntime]?.value ?? 0, 10_000_000_000)
+    XCTAssertEqual(card[.apiDowntime]?.value, 0)
     XCTAssertGreaterThan(card[.of(.write, .fault)]?.value ?? 0, 1_200_000_000)
   }
 

@@ -45,7 +45,7 @@ final class ScorecardTests: XCTestCase {
       guard let figure = card[row], let metric = figure.metric, let value = figure.value else {
         continue
       }
-      let measured = outcome.value(
+      let measured = outcome.limited(to: figure.phase == nil ? nil : figure.period).value(
         metric, figure.statistic, filter: figure.filter, phase: figure.phase)
       if card.lostClusters.isEmpty || ![.apiDowntime, .deployPartlyBlocked].contains(row) {
         XCTAssertEqual(measured.merged ?? 0, value, "\(row)\n\(context)")

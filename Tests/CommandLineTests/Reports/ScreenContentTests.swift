@@ -95,7 +95,7 @@ final class ScreenContentTests: XCTestCase {
       """
     try expect(
       [outcome(Self.stretched + text)], #"^Do updates conflict\?"#, #"update conflicts \d+ \d+"#,
-      #"successes per second, whole run \d"#, #"step defragment, longest \d"#,
+      #"successes per second \d+ \d"#, #"step defragment, longest \d"#,
       "elections none <= 3 ok",
       "repeated after a conflict")
   }

@@ -48,11 +48,12 @@ struct TwoFaultDesign {
     }
     federation = Self.drawFederation(shape, &draws)
     let pace = draws.oneIn(3) ? "clients: 2, think: 150ms" : "arrivals: { poisson: 12/s }"
+    let policy = draws.pick(["nearest", "nearestOnly"])
     let hasCalls = shape == .services || shape == .kubernetes
     loads = [
       hasCalls
         ? "{ name: app, from: \(users), operation: call, arrivals: { poisson: 12/s } }"
-        : "{ name: app, from: \(users), members: \(draws.pick(["nearest", "nearestOnly"])), \(pace) }"
+        : "{ name: app, from: \(users), members: \(policy), \(pace) }"
     ]
     // Kubernetes and service discovery need longer to recover.
     let spacing = hasCalls ? 80 : 40

@@ -9,7 +9,7 @@ extension MeasuredCauses {
   func cluster(of figure: ScoreFigure) -> String? {
     let run = outcome.runs[figure.worstRun]
     if let outage = figure.outages.first {
-      return run.downtimes.first {
+      return (run.downtimes + run.periods.flatMap(\.downtimes)).first {
         $0.metric == figure.metric && $0.labels.matches(figure.filter)
           && $0.periods.contains(outage)
       }?.labels[.cluster]
@@ -58,8 +58,8 @@ extension MeasuredCauses {
     return found
   }
 
-  /// Returns the words that begin a clause on an outage or a longest delay, if one of several periods
-  /// has all of it; otherwise nothing.
+  /// Returns the words that begin a clause on an outage or a longest delay, if one of several
+  /// periods has all of it; otherwise nothing.
   func opening(of figure: ScoreFigure) -> String {
     guard card.periods.count > 1, let period = figure.period else { return "" }
     let own = outcome.runs[figure.worstRun].periods.filter { $0.period.corresponds(to: period) }

@@ -255,8 +255,8 @@ struct MeasuredEvents {
       outcome.regionIndex(ofMember: before) != outcome.regionIndex(ofMember: during)
     else { return nil }
     let (new, old) = (outcome.label(ofMember: during), outcome.label(ofMember: before))
-    return
-      "\(PeriodWords(outcome).during.capitalizedFirst), \(new) completes the quorum instead of \(old)."
+    let period = PeriodWords(outcome).during.capitalizedFirst
+    return "\(period), \(new) completes the quorum instead of \(old)."
   }
 
   /// What a federation did to its own workloads.

@@ -50,7 +50,7 @@ struct Headline {
     let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
     let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
     var findings: [VerdictLine] = []
-
+    var periods: [FaultPeriod] = []
     for row in harms
     where chosen.contains(row) || card.isUnended(row)
       || [.dataLoss, .callDowntime, .leasesLost].contains(row)
@@ -58,6 +58,11 @@ struct Headline {
       for (index, claim) in statement.claims(about: row).enumerated() {
         var finding = VerdictLine(row, claim, after: findings.last?.reason)
         finding.isUnended = card.isUnended(row)
+        // The worst harm of each period comes before the details of another.
+        if let period = claim.period, card.periods.count > 1, !periods.contains(period) {
+          finding.need = periods.count < 2 ? .required : .wanted
+          periods.append(period)
+        }
         if [.callDowntime, .leasesLost].contains(row), index == 0 {
           finding.need = .requiredWithCause
         }

@@ -39,8 +39,8 @@ extension ScorecardTable {
     return best.count < ranked.count ? best.map(\.index).sorted() : []
   }
 
-  /// Returns whether `rival` has a lag where `design` has its worst. A cluster that is down has none
-  /// in the fault, which is no advantage.
+  /// Returns whether `rival` has a lag where `design` has its worst. A cluster that is down has
+  /// none in the fault, which is no advantage.
   private func measures(_ row: ScoreRow, of design: Int, alsoIn rival: Int) -> Bool {
     guard row.isLag, let own = cards[design][row], own.period != nil else { return true }
     if row == .lagAmongOthers { return cards[design].struckRegions == cards[rival].struckRegions }

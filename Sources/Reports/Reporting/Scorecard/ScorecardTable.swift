@@ -115,6 +115,19 @@ package struct ScorecardTable {
     ]
   }
 
+  /// Returns the region of `figure` and the start of its period, where there are several.
+  private func worstCase(of figure: ScoreFigure?, in card: Scorecard) -> String {
+    guard let figure else { return "" }
+    let region = figure.region.map {
+      figure.isEverywhere ? "all regions" : String($0.trimmingPrefix(provider))
+    }
+    let period = card.periods.count > 1 && figure.value != 0 ? figure.period : nil
+    let start = period.map {
+      "\($0.faults.isEmpty ? "step" : "fault") at \(PlainNumber.duration($0.start))"
+    }
+    return [region, start].compactMap(\.self).joined(separator: ", ")
+  }
+
   /// Returns the table. A compact one has no columns for the worst regions.
   private func table(_ rows: [ScoreRow], isCompact: Bool) -> ReportTable {
     var table = ReportTable(rows[0].isNormal ? "Normal operation" : failureTitle)
@@ -141,15 +154,11 @@ package struct ScorecardTable {
               : Span(
                 texts[$0], best.contains($0) ? .best : harms[$0].contains(row) ? .harm : .plain)
           })
-      places.append(
-        figures.map { figure in
-          guard let region = figure?.region, !isCompact else { return "" }
-          return figure?.isEverywhere == true
-            ? "all regions" : String(region.trimmingPrefix(provider))
-        })
+      places.append(zip(cards, figures).map { isCompact ? "" : worstCase(of: $1, in: $0) })
     }
     for index in cards.indices.reversed() where places.contains(where: { !$0[index].isEmpty }) {
-      table.columns.insert(.text("worst region", gap: cards.count > 1 ? 1 : 2), at: index + 2)
+      let title = cards[index].periods.count > 1 ? "worst case" : "worst region"
+      table.columns.insert(.text(title, gap: cards.count > 1 ? 1 : 2), at: index + 2)
       for row in places.indices {
         table.rows[row].insert(Span(places[row][index], .faint), at: index + 2)
       }

@@ -15,6 +15,8 @@ package struct Statement {
     var detailedClause: String?
     /// The clients whose figures it compares, which a table beside it must show.
     var place: Labels?
+    /// The period of its figure.
+    var period: FaultPeriod?
   }
 
   let causes: MeasuredCauses
@@ -67,6 +69,7 @@ package struct Statement {
     if row.measured?.period == .normal, outcome.isDisturbed {
       first.clause = "\(PeriodWords(outcome).before), \(first.clause)"
     }
+    first.period = card.stated(row)?.period
     if row == .regionsDown { first.clause += extentOfDowntime }
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
@@ -97,7 +100,7 @@ package struct Statement {
       (
         Claim(
           clause: clause(row, figure, scope(of: row, figure)),
-          reason: causes.reason(for: row, figure)), false
+          reason: causes.reason(for: row, figure), period: figure.period), true
       )
     }
     var known = [first.reason?.cause]

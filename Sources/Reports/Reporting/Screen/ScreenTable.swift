@@ -7,7 +7,7 @@ import FedsimText
 struct ScreenTable {
   /// The table that a row belongs to.
   enum Layout {
-    /// It has a cell for each of the `times`, for each of the `columns`, or one for the whole scenario.
+    /// It has a cell for each of the `times` or `columns`, or one for the whole scenario.
     case byPeriod, byColumn, whole
   }
 

@@ -29,6 +29,7 @@ struct ScreenTime: Equatable {
   /// The start and the end of one of several periods; empty for any other time.
   var extent: String {
     guard let period, phase == .fault else { return "" }
+    if period.length < 1_000_000_000 { return "at \(PlainNumber.duration(period.start))" }
     return period.windows.count > 1
       ? "\(period.windows.count) times" : PlainNumber.range(period.start, period.end)
   }

@@ -1,4 +1,3 @@
-import FedsimContainers
 import FedsimFederation
 import FedsimPlans
 import FedsimResults

@@ -19,6 +19,8 @@ public struct PeriodLog: Sendable {
 
   /// The faults and steps of each period.
   private var sources: [[Source]] = []
+  /// Whether each period stops or cuts something, and so can keep an outage going by itself.
+  public private(set) var interrupts: [Bool] = []
   /// The times in which something is in force. They ascend and do not overlap.
   private var windows: [(from: SimTime, to: SimTime, period: Int)] = []
   /// The latest end among those that were known in advance.
@@ -38,10 +40,15 @@ public struct PeriodLog: Sendable {
   mutating func begin(_ source: Source, at now: SimTime, _ plan: Plan) {
     if windows.last?.to ?? .zero <= now {
       let repeated = sources.firstIndex { $0.contains { plan.isRepetition(source, of: $0) } }
-      if repeated == nil, sources.count < Self.limit { sources.append([]) }
+      if repeated == nil, sources.count < Self.limit {
+        sources.append([])
+        interrupts.append(false)
+      }
       windows.append((now, now, repeated ?? sources.count - 1))
     }
-    sources[windows[windows.count - 1].period].append(source)
+    let period = windows[windows.count - 1].period
+    sources[period].append(source)
+    if plan.interrupts(source) { interrupts[period] = true }
     var end = now + Self.leastLength
     switch source {
     case .fault(let index) where plan.faults[index].kind.isInstant: break
@@ -84,6 +91,22 @@ public struct PeriodLog: Sendable {
     return windows.last { $0.from <= start }.map { .after($0.period) } ?? .outside
   }
 
+  /// Divides an outage among the periods. It stays with its fault until a later one `interrupts`.
+  public func parts(ofOutageFrom start: SimTime, to end: SimTime) -> [(
+    from: SimTime, to: SimTime, position: PeriodPosition
+  )] {
+    var parts = [(from: start, to: end, position: position(ofOutageFrom: start, to: end))]
+    guard case .during = parts[0].position else { return parts }
+    for window in windows where start < window.from && window.from < end {
+      guard interrupts[window.period], parts.last?.position != .during(window.period) else {
+        continue
+      }
+      parts[parts.count - 1].to = window.from
+      parts.append((window.from, end, .during(window.period)))
+    }
+    return parts
+  }
+
   /// Returns the periods of a run that has lasted until `end`.
   package func periods(until end: SimTime) -> [FaultPeriod] {
     sources.indices.map { index in
@@ -99,6 +122,17 @@ public struct PeriodLog: Sendable {
 }
 
 extension Plan {
+  fileprivate func interrupts(_ source: PeriodLog.Source) -> Bool {
+    switch source {
+    case .fault(let index):
+      switch faults[index].kind {
+      case .linkLoss(_, _, let share, _), .memberLoss(_, _, let share, _): share == 1_000_000
+      case let kind: kind.slowdown == nil && !kind.isInstant
+      }
+    case .step(let index): steps[index].isMishap
+    }
+  }
+
   fileprivate func isRepetition(_ source: PeriodLog.Source, of earlier: PeriodLog.Source) -> Bool {
     switch (source, earlier) {
     case (.fault(let one), .fault(let other)):

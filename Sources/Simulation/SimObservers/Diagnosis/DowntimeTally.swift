@@ -8,7 +8,7 @@ struct DowntimeTally: Sendable {
   struct Wait: Hashable, Sendable {
     var stage: DowntimeStage
     var member: MemberIndex
-    /// Where the outage began; set when it is counted.
+    /// The period of this part. That in which the outage began is set only when it is counted.
     var position: PeriodPosition = .outside
   }
 
@@ -39,8 +39,8 @@ struct DowntimeTally: Sendable {
     current = (wait, now)
   }
 
-  /// Records that the newest request, which was `sent` at that time, has failed at `now`. The pauses
-  /// before it were then no recovery, and belong to the cause of its failure.
+  /// Records that the newest request, which was `sent` at that time, has failed at `now`. The
+  /// pauses before it were then no recovery, and belong to the cause of its failure.
   mutating func recordFailure(ofRequestSentAt sent: SimTime, now: SimTime) {
     guard case (var cause, let since)? = current else { return }
     if cause.stage == .clientPause {
@@ -70,9 +70,9 @@ struct DowntimeTally: Sendable {
   ) {
     let (last, since) = current ?? (fallback, gapStart)
     Self.add(end - since, to: last, in: &open)
-    for (wait, time) in open {
-      Self.add(
-        time, to: Wait(stage: wait.stage, member: wait.member, position: position), in: &total)
+    for case (var wait, let time) in open {
+      if wait.position == .outside { wait.position = position }
+      Self.add(time, to: wait, in: &total)
     }
     // Clients pass through these stages with each request, whatever else they wait for.
     let isBrief = [.clientPause, .slowRequests, .lostRequest, .clientTimeout].contains(last.stage)
