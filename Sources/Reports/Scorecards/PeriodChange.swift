@@ -67,13 +67,16 @@ extension Scorecard {
   }
 
   /// Returns whether the harm of a longest delay says all that `row` would: it has the p99 of that
-  /// delay in a fault, or the same maximum among fewer clusters.
+  /// delay in a fault, the lag during the recovery, or the same maximum among fewer clusters.
   package func isCoveredByLongestDelay(_ row: ScoreRow) -> Bool {
     if row == .lagAmongOthers {
       let longest = showsHarm(.lagLongest) ? stated(.lagLongest) : nil
       return longest?.excused == 0 && longest?.value == self[row]?.value
     }
-    guard let measured = row.measured, measured.isTail, !row.isNormal else { return false }
+    let isRecovery = row == .of(.lag, .after) && !periods.isEmpty
+    guard let measured = row.measured, measured.isTail || isRecovery, !row.isNormal else {
+      return false
+    }
     let longest: [ScoreRow] = row.isLag ? [.lagLongest, .lagAmongOthers] : [.watchLongest]
     return !measured.quantity.isRequest && longest.contains(where: showsHarm)
   }

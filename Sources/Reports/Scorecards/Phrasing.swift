@@ -63,7 +63,7 @@ package struct Phrasing: Sendable {
   var write: String { figure.metric == .apiWrite ? "API write" : "write" }
 
   /// The length of a downtime, or that of the longest of several outages.
-  var length: String { scope.longestOutage.map { "up to \($0) at a time" } ?? value }
+  var length: String { scope.longestOutage.map { "up to \($0)" } ?? value }
 
   /// Returns the number and the total of several outages after another `note`, in parentheses.
   func outages(after note: String? = nil) -> String {

@@ -151,9 +151,10 @@ struct ClientMetrics: Sendable {
       let outage = periods.parts(ofOutageFrom: start, to: now).last(where: {
         $0.from <= request.intended
       })?.position,
-      case .during = outage, outage != own
+      outage.phase == .fault || outage == own
     else { return own }
-    return succeeded ? .outside : outage
+    if succeeded { return outage == own && own.phase == .fault ? own : .outside }
+    return outage
   }
 
   mutating func recordOffer(_ request: RequestSnapshot, at now: SimTime) {
@@ -273,7 +274,7 @@ struct ClientMetrics: Sendable {
     let (total, since) = absences[region]
     if isLost {
       for cluster in [loads[load].cluster, loads[load].target] {
-        outages[cluster][region].endGaps(at: now)
+        outages[cluster][region].endGaps(of: load, at: now)
       }
       absences[region] = (total ?? .zero, since ?? now)
     } else if let since {

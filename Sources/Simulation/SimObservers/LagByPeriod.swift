@@ -10,8 +10,8 @@ struct LagByPeriod: Sendable {
   /// The lag of those changes, and its part in which both clusters were up.
   private var withOutage: ByRunPart<Histogram> = ByRunPart()
   private var beyondOutage: ByRunPart<Histogram> = ByRunPart()
-  /// The period of the latest change that a fault has held up, and when that change arrived.
-  private var backlog: (period: Int, clearedAt: SimTime)?
+  /// The period of the latest change that a fault has held up, its lag and its arrival.
+  private var backlog: (period: Int, lag: SimDuration, clearedAt: SimTime)?
 
   /// Records a change of `part` that has waited `downtime` for a cluster, and returns its period.
   mutating func record(
@@ -27,10 +27,14 @@ struct LagByPeriod: Sendable {
     {
       // The change has queued behind those of an earlier fault.
       part.position = .after(backlog.period)
-    } else if case .during(let period) = part.position, lag >= OutageMeter.shortestOutage {
-      backlog = (period, made + lag)
     }
     let period = part.position.period
+
+    if let period, lag >= OutageMeter.shortestOutage,
+      part.position.phase == .fault || continuesBacklog(lag, madeAt: made, periods)
+    {
+      backlog = (period, lag, max(made + lag, backlog?.clearedAt ?? .zero))
+    }
     if downtime > .zero {
       withOutage[part].record(lag.nanoseconds)
       beyondOutage[part].record((lag - downtime).nanoseconds)
@@ -38,6 +42,15 @@ struct LagByPeriod: Sendable {
     }
     lags[part].record(lag.nanoseconds)
     return period
+  }
+
+  /// Returns whether a late change is part of the backlog. In a later period, its lag must fall.
+  private func continuesBacklog(_ lag: SimDuration, madeAt made: SimTime, _ periods: PeriodLog)
+    -> Bool
+  {
+    guard let backlog, made < backlog.clearedAt else { return false }
+    return lag < backlog.lag
+      || periods.position(ofOutageFrom: made, to: made).period == backlog.period
   }
 
   func addMetrics(_ labels: Labels, to records: inout RunRecords) {

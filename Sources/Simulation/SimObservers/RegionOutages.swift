@@ -50,8 +50,10 @@ struct RegionOutages: Sendable {
     change(&meters[2])
   }
 
-  /// Ends the current gaps because the clients are lost.
-  mutating func endGaps(at time: SimTime) { for i in meters.indices { meters[i].endGap(at: time) } }
+  /// Ends the gaps in which the clients of `load` wait, because those clients are lost.
+  mutating func endGaps(of load: LoadIndex, at time: SimTime) {
+    for i in meters.indices where meters[i].newest?.load == load { meters[i].endGap(at: time) }
+  }
 
   mutating func finish(at end: SimTime) { for i in meters.indices { meters[i].finish(at: end) } }
 }

@@ -151,6 +151,11 @@ final class ReportPropertyTests: XCTestCase {
       "%": ("ppm", 1e4), " us": ("ns", 1e3), " ms": ("ns", 1e6), " s": ("ns", 1e9),
       " min": ("ns", 6e10), "": ("count", 1),
     ]
+    // `SeveralFaultTests` checks the times of periods, and the longest of several outages.
+    var sentence = sentence.replacing(/faults? (at|from) [\d.]+ s/, with: "")
+    if sentence.contains(" outages, ") {
+      sentence.replace(/for up to \S+ \w+|\d+ outages/, with: "")
+    }
     let text = sentence.replacing(/under 0\.1%|over 99\.9%/, with: "").replacing(",", with: "")
     for match in text.matches(of: /(?:^| )(\d+)(?:\.(\d+))?(%| us| ms| s\b| min|)/) {
       let (_, whole, decimals, suffix) = match.output

@@ -107,17 +107,20 @@ final class ReportRelationTests: XCTestCase {
     guard let row = both.card.harms.first else {
       return XCTAssertEqual(first.card.harms + second.card.harms, [], both.context)
     }
-    let isExplained = [first, second].contains {
-      $0.card.harms.first == row && $0.causes(of: row).contains(both.causes(of: row)[0])
-        && both.figure(row) >= $0.figure(row) / 10 * 7
+    let cause: CauseKind? = both.causes(of: row)[0]
+    func explains(_ alone: Run) -> Bool {
+      guard alone.card.harms.first == row else { return false }
+      let least: Int64 = alone.figure(row) / 10 * 7
+      return alone.causes(of: row).contains(cause) && both.figure(row) >= least
     }
+    let isExplained = explains(first) || explains(second)
     XCTAssertTrue(isExplained, "\(first.card.harms), \(second.card.harms)\(both.context)")
   }
 
   /// A cluster's outage that is long over does not hide the lag of a later fault.
   private func checkEarlierOutage(_ design: TwoFaultDesign, _ alone: Run) throws {
     guard design.second.keys.contains(/linkDelay|partition/),
-      let row = alone.card.harms.first(where: \.isLag),
+      let row = alone.card.harms.first, row.isLag,
       let target = alone.card.stated(row)?.filter[.to]
     else { return }
     let outage = Fault(start: 10, length: 12, keys: "kind: crash, target: \(target)")

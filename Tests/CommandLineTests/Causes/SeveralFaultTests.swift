@@ -102,6 +102,14 @@ final class SeveralFaultTests: XCTestCase {
     XCTAssertTrue(report.verdict[0].hasPrefix("No linearizable read succeeds"), report.screen)
   }
 
+  func testLeaseHoldersThatAreLostDoNotEndTheOutageOfWriters() throws {
+    let report = try report(
+      loads: "from: lis, members: nearestOnly, clients: 1",
+      "from: lis, operation: lease, clients: 5",
+      faults: "at: 10s, for: 6s, kind: regionLoss, region: lis")
+    XCTAssertGreaterThan(try seconds("apiDowntime", in: report), 6)
+  }
+
   func testALookupCountsForTheClusterThatItNames() throws {
     let consul = """
       groups: [{ name: dc, perRegion: 1 }]
@@ -120,7 +128,7 @@ final class SeveralFaultTests: XCTestCase {
       loads: "from: lis, members: nearestOnly, \(Self.steady)",
       faults: "at: 10s, for: 6s, every: 20s, times: 3, kind: pause, target: lis")
     XCTAssertTrue(
-      report.verdict[0].contains(/up to 6(\.\d)? s at a time \(3 outages, 18 s in all\)/),
+      report.verdict[0].contains(/up to 6(\.\d)? s \(3 outages, 18 s in all\)/),
       report.screen)
   }
 

@@ -85,7 +85,9 @@ final class PeriodTests: XCTestCase {
     guard let metric = Scorecard(outcome)[.of(quantity, .normal)]?.metric else { return nil }
     return outcome.regions.compactMap { region -> Int64? in
       let medians = [RunPhase.normal, .fault].compactMap {
-        outcome.value(metric, .p50, filter: Labels(.region, region), phase: $0).merged
+        outcome.limited(to: outcome.periods.first).value(
+          metric, .p50, filter: Labels(.region, region), phase: $0
+        ).merged
       }
       let own = Scorecard(outcome, region: region)[.of(quantity, .fault)]
       guard medians.count == 2, own?.isUnanswered == false else { return nil }
@@ -225,7 +227,8 @@ final class PeriodTests: XCTestCase {
     let run = try outcome(patient + load + Self.slowLink.replacing("600ms", with: "1500ms"))
     let card = Scorecard(run)
     XCTAssertEqual(card[.requestsFailed]?.value, 0)
-    XCTAssertEqual(MeasuredCauses(run, card).reason(for: .apiDowntime)?.cause, .slowLink)
+    XCTAssertEqual(card[.apiDowntime]?.value, 0)
+    XCTAssertEqual(MeasuredCauses(run, card).reason(for: .of(.read, .fault))?.cause, .slowLink)
   }
 
   func testAHarmThatAllDesignsShareIsInTheVerdict() throws {

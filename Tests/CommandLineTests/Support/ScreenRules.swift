@@ -26,7 +26,9 @@ enum ScreenRules {
       verdict.findings[0].text.contains(/because|for the same reason/)
         || verdict.findings[0].reason == nil, context)
     let rows = ScreenTable(summary, findings: verdict.findings).rows
-    let lines = screen.split(separator: "\n").map { $0.replacing(/\s+/, with: " ") }
+    let lines = screen.split(separator: "\n").map {
+      $0.replacing(/\s+/, with: " ").trimmingPrefix(" ")
+    }
     for (rank, harm) in summary.table.harms.enumerated()
     where rank == 0 || cards.contains(where: { $0.isUnended(harm) }) {
       let worst = cards.filter { $0.showsHarm(harm) }.map { $0.stated(harm) }.reduce(

@@ -13,7 +13,10 @@ extension Headline {
     found += ranking.leads.dropFirst().map { finding($0.row, $0.loser) }
     let latency = table.latencies.first(where: table.differences.contains)
     if let latency, !ranking.prices.contains(latency) {
-      found.append(finding(latency, table.worst(in: latency), need: .wanted))
+      // The longer sentence on several outages must not displace the usual latency.
+      let outages = ranking.leads.first.flatMap { table.cards[$0.loser][$0.row]?.outages } ?? []
+      let need: VerdictLine.Need = outages.count > 1 ? .requiredWithCause : .wanted
+      found.append(finding(latency, table.worst(in: latency), need: need))
     }
     found += ranking.winners.isEmpty ? whatIsShared : prices
     for row in table.harms {

@@ -40,7 +40,11 @@ package struct FirstScreen {
 
   /// Whether the worst harm is that requests or watches become slow. Pictures of healthy requests
   /// would mislead.
-  private var isAboutSlowdown: Bool { [.latency, .delay(.watchDelay)].contains(story?.topic) }
+  private var isAboutSlowdown: Bool {
+    // The story leaves out an outage that all designs share.
+    [.latency, .delay(.watchDelay)].contains(story?.topic)
+      && !ScoreRow.downtimes.contains { $0 == summary.table.harms.first }
+  }
 
   private var expectations: [ExpectationTable.Row] {
     checks.rows(namedAsIn: summary.table.cards[0])
@@ -105,7 +109,11 @@ package struct FirstScreen {
     first += expectations.prefix(Self.maxLines).map { _ in .expectation }
     first += [.story, .write] + (warnings.count > essential ? [.note] : [])
     let rows = [Extra](repeating: .row, count: min(3, table.notableCount))
-    let main: [Extra] = first + rows + [.story, .stages, .latency]
+    // The headings of a comparison's further rows must not cost it the picture of its latencies.
+    let further: [Extra] =
+      report.isComparison
+      ? rows.prefix(1) + [.story, .latency] + rows.dropFirst() : rows + [.story, .stages, .latency]
+    let main: [Extra] = first + further
     let lesser: [Extra] = [.row, .row, .row, .note, .row, .row, .note, .note]
     return blocks(
       (main + lesser).enumerated().reduce(into: []) { chosen, next in

@@ -216,7 +216,8 @@ extension ScreenTable {
     let requests = outcome.runs.flatMap(\.objects).flatMap(\.requests)
     let hasOutage =
       table.cards[design].showsHarm(.apiDowntime) || requests.contains { $0.error != nil }
-    let isServed = row.isNormal || row == .lagAmongOthers || !hasOutage
+    let isServed =
+      row.isNormal || row.measured?.period == .after || row == .lagAmongOthers || !hasOutage
     return Span(isServed ? "at once" : "no answer")
   }
 }
