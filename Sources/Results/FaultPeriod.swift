@@ -27,7 +27,7 @@ package struct PeriodResult: Sendable {
     .syncLag, .lagWithOutage, .lagBeyondOutage, .lagBy, .watchDelay, .kindDowntimeStage, .failedBy,
     .errors, .queueWait, .addedDelay, .walFsync, .elections, .leaderChanges, .stepDowns, .preVotes,
     .candidacies, .leaderless, .outOfContact, .retransmissionWait, .disconnected,
-    .keepAliveTimeouts, .apiRootCauses, .clusterDown,
+    .keepAliveTimeouts, .leasesLostBy, .apiRootCauses, .clusterDown,
   ]
 
   package var period: FaultPeriod = FaultPeriod()

@@ -157,7 +157,9 @@ public struct Observers: Sendable {
       updatePeriods(engine)
     case .count(let metric, let labels, let amount):
       records.count(metric, labels, amount)
-      if let period = clients.periods.latest, metric == .keepAliveTimeouts {
+      if let period = clients.periods.latest,
+        metric == .keepAliveTimeouts || metric == .leasesLostBy
+      {
         records[period: period].count(metric, labels, amount)
       }
     case .countInPeriod(let metric, let labels, let amount, let position):

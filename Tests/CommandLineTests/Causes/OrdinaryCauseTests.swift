@@ -54,6 +54,7 @@ final class OrdinaryCauseTests: XCTestCase {
       (puts, crash, "gRPC's backoff", "streams"),
       ("\(puts), \(holders)", restart, "a graceful stop 7 s", "election"),
       (holders, pause, "renewals that wait for an unresponsive leader", "backoff"),
+      (holders, pause, "No keepalive succeeds", "slow responses"),
       ("\(puts), \(watcher)", "", "watchers that read events too slowly", "relist"),
     ]
     for (loads, events, right, wrong) in rows {
@@ -66,7 +67,12 @@ final class OrdinaryCauseTests: XCTestCase {
         "load.valueSize=50kB",
         "groups.quota=1MB", "groups.compactEvery=8s")
       XCTAssertEqual(text.contains("`defragment` every member"), first.isEmpty, text)
+      XCTAssertFalse(text.contains("Add the step `disarmAlarm`"), text)
     }
+    let forgotten = try screen(
+      "\(base)load: [\(puts)]\nsteps: [{ at: 30s, do: defragment }]", "load.valueSize=50kB",
+      "groups.quota=1MB", "groups.compactEvery=8s")
+    check(forgotten, has: "Add the step `disarmAlarm`", not: "alarm returns")
   }
 
   func testAPIServersBackOffUnlessTheyHaveAnotherMember() throws {

@@ -32,6 +32,7 @@ struct MeasuredEvents {
       }
     }
     guard !harms.isEmpty else { return found }
+    if card.isUnended(.apiDowntime) { found += outcome.remainingAlarm }
     found += outcome.returningAlarm + outcome.lateConnections
     let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
     if outcome.settings[.faultDiskDelay] != nil {
@@ -57,7 +58,7 @@ struct MeasuredEvents {
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
-    if row == .leasesLost { return outcome.reasonForLostLeases }
+    if row == .leasesLost { return outcome.reasonForLostLeases() }
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0

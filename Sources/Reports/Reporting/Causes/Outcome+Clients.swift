@@ -48,13 +48,25 @@ extension Outcome {
     ]
   }
 
-  /// The main cause of the lost leases, and a second one that accounts for a third of them. Results
-  /// before 0.8 have recorded none.
-  var reasonForLostLeases: Reason {
-    func count(_ obstacle: RenewalObstacle) -> Int64 {
-      total(.leasesLostBy, filter: Labels(.kind, obstacle.rawValue))
+  /// A sentence on a NOSPACE alarm in a cluster that was defragmented, but never disarmed.
+  var remainingAlarm: [String] {
+    let isForgotten = labelValues(.cluster, of: .alarms).contains { name in
+      let cluster = Labels(.cluster, name)
+      return total(.alarms, filter: cluster) > 0
+        && hasData(.stepsFailed, filter: cluster.with(kind: "defragment"))
+        && !hasData(.stepsFailed, filter: cluster.with(kind: "disarmAlarm"))
     }
-    let all = total(.leasesLostBy)
+    guard isForgotten else { return [] }
+    return ["Freeing space does not clear the NOSPACE alarm. Add the step `disarmAlarm`."]
+  }
+
+  /// Returns the main cause for which `holders` have lost leases, and a second one that accounts
+  /// for a third of them. Results before 0.8 have recorded none.
+  func reasonForLostLeases(of holders: Labels = .none) -> Reason {
+    func count(_ obstacle: RenewalObstacle) -> Int64 {
+      total(.leasesLostBy, filter: holders.with(kind: obstacle.rawValue))
+    }
+    let all = total(.leasesLostBy, filter: holders)
     let ranked = RenewalObstacle.allCases.filter { count($0) > 0 }.sorted { count($0) > count($1) }
     let second = ranked.dropFirst().prefix(1).filter { count($0) >= all / 3 }
     let named = [ranked.first ?? .slowResponse] + second

@@ -29,7 +29,19 @@ struct StageCauses {
     if followsElections.contains(stage), let elections = outcome.repeatedElections(in: scope) {
       return elections
     }
-    return causeInLeadership(stage) ?? causeInConnections(stage, records) ?? causeInMember(stage)
+    let cause =
+      causeInLeadership(stage) ?? causeInConnections(stage, records) ?? causeInMember(stage)
+    return cause.kind == .slowResponses ? causeInRenewals(records) ?? cause : cause
+  }
+
+  /// Returns what has blocked the keepalives of `records`, if it has cost their holders any leases.
+  private func causeInRenewals(_ records: [MetricRecord]) -> RootCause? {
+    guard records.common({ $0.labels[.operation] }) == RequestClass.keepAlive.rawValue,
+      let region = records.common({ $0.labels[.region] }) ?? nil
+    else { return nil }
+    let holders = Labels(.region, region)
+    guard outcome.total(.leasesLostBy, filter: holders) > 0 else { return nil }
+    return outcome.reasonForLostLeases(of: holders).cause
   }
 
   private func causeInLeadership(_ stage: DowntimeStage) -> RootCause? {

@@ -167,7 +167,8 @@ extension ScenarioSchema {
       Key.stored(
         "compactEvery", \.compactEvery, .either(.duration(.wait), or: "never"),
         flag: "kube-apiserver --etcd-compaction-interval",
-        "The interval between compactions, which discard old revisions of keys."),
+        "The interval between compactions. Each discards the revisions that were already "
+          + "superseded at the previous one, so freeing space takes up to two intervals."),
       Key.stored(
         "quota", \.quota, .size(1...1_000_000_000_000), flag: "etcd --quota-backend-bytes",
         "The size of a member's backend database above which the cluster raises the NOSPACE alarm "
