@@ -17,8 +17,10 @@ extension Outcome {
   }
 
   /// The faults of the period to which the outcome is limited, or else all faults.
-  package var faultsInFocus: [FaultSummary] {
-    focus?.faults.filter(faults.indices.contains).map { faults[$0] } ?? faults
+  package var faultsInFocus: [FaultSummary] { focus.map(faults(in:)) ?? faults }
+
+  package func faults(in period: FaultPeriod) -> [FaultSummary] {
+    period.faults.filter(faults.indices.contains).map { faults[$0] }
   }
 
   /// Returns this outcome without the measurements and settings of other periods. Those from before

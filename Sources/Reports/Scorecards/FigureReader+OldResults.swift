@@ -36,7 +36,6 @@ extension FigureReader {
     worst.affectsAllRequests = [ofWrites, ofReads].allSatisfy(worst.isMatched)
     return worst
   }
-
 }
 
 extension SeedResult {

@@ -37,9 +37,8 @@ extension FigureReader {
     card[.staleReads] = staleReads(in: .normal)
     card.setFiguresByPlace([card[.staleReads]].compactMap(\.self), of: .staleReads)
     for phase in [RunPhase.fault, .after] {
-      let (row, figures) = (
-        ScoreRow.of(.staleReads, phase), periods.compactMap { $0.staleReads(in: phase) }
-      )
+      let row = ScoreRow.of(.staleReads, phase)
+      let figures = periods.compactMap { $0.staleReads(in: phase) }
       card.setFiguresByPlace(figures, of: row)
       card.changes += figures.map { PeriodChange(row, from: card[.staleReads], to: $0) }
       card.takeWorstPeriod(among: figures, of: row)
@@ -80,9 +79,8 @@ extension FigureReader {
       let filter = Labels.none.adding(.to, target)
       func longest(besides metric: Metric) -> ScoreFigure? {
         computed(.syncLag, filter) { run in
-          [.syncLag, metric].flatMap { run.records($0, filter: filter, window: nil) }.compactMap(
-            \.value.histogram?.max
-          ).max()
+          let records = [.syncLag, metric].flatMap { run.records($0, filter: filter, window: nil) }
+          return records.compactMap(\.value.histogram?.max).max()
         }
       }
       guard var figure = longest(besides: .lagWithOutage) else { return nil }

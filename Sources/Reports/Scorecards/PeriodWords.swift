@@ -68,7 +68,6 @@ package struct PeriodWords: Sendable {
 
 extension Outcome {
   fileprivate func events(of period: FaultPeriod) -> [FaultSummary] {
-    period.faults.filter(faults.indices.contains).map { faults[$0] }
-      + period.steps.filter(steps.indices.contains).map { steps[$0] }
+    faults(in: period) + period.steps.filter(steps.indices.contains).map { steps[$0] }
   }
 }

@@ -65,11 +65,12 @@ package struct Phrasing: Sendable {
   /// The length of a downtime, or that of the longest of several outages.
   var length: String { scope.longestOutage.map { "up to \($0)" } ?? value }
 
-  /// Returns the number and the total of several outages after another `note`, in parentheses.
-  func outages(after note: String? = nil) -> String {
+  /// Returns the number and the total of several outages, and a `clause` that holds for that total,
+  /// in parentheses.
+  func outages(inWhich clause: String? = nil) -> String {
     let total = scope.longestOutage.map { _ in "\(figure.outages.count) outages, \(value) in all" }
-    let notes = [note, total].compactMap(\.self)
-    return notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
+    let notes = [total, clause].compactMap(\.self)
+    return notes.isEmpty ? "" : " (\(notes.joined(separator: ", in which ")))"
   }
 
   var pods: String { scope.owner.map { "the pods of \($0)" } ?? "the pods" }

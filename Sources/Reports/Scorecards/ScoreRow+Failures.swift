@@ -29,7 +29,7 @@ extension ScoreRow {
     guard let share = $0.scope.share else { return "calls\(place) fail for \($0.value)" }
     return $0.scope.isMajority
       ? "users\(place) are down for \($0.length)"
-        + $0.outages(after: "\(share) of their calls fail")
+        + $0.outages(inWhich: "\(share) of their calls fail")
       : "\(share) of the calls\(place) fail for \($0.value)"
   }
   package static let callsFailedInOutage: ScoreRow = ScoreRow(

@@ -46,8 +46,9 @@ struct Attributor {
   ) -> Attribution? {
     var sum = ClientMetrics.LatencyBreakdown()
     for (part, measured) in own.flatMap({ clients.loads[$0].parts.all }) {
+      let isInPhase = phase == nil || part.phase == phase
       let isInPeriod = part.position.period == period && part.position.phase == phase
-      guard period == nil ? part.phase == phase ?? part.phase : isInPeriod else { continue }
+      guard period == nil ? isInPhase : isInPeriod else { continue }
       let breakdown = measured.breakdowns[operation.index]
       sum.parts.merge(breakdown.parts)
       sum.deciders.merge(breakdown.deciders)

@@ -17,9 +17,7 @@ struct LagByPeriod: Sendable {
   mutating func record(
     _ lag: SimDuration, madeAt made: SimTime, downtime: SimDuration, in part: RunPart,
     _ periods: PeriodLog
-  )
-    -> Int?
-  {
+  ) -> Int? {
     var part = part
     let isInterrupted =
       if case .during(let own) = part.position { periods.interrupts[own] } else { false }

@@ -141,6 +141,20 @@ final class ReportRelationTests: XCTestCase {
     }
   }
 
+  /// The crash moves the leader away from the clients, whose writes then stay slow.
+  func testAHarmlessFaultIsNotWhereADesignLoses() throws {
+    try LongRun.require()
+    var design = TwoFaultDesign(.stretched, seed: 1)
+    design.loads = ["{ from: ams, arrivals: { poisson: 20/s }, timeout: 1s }"]
+    let crash = Fault(start: 10, length: 12, keys: "kind: crash, target: ams")
+    let outcomes = try ["ams", "hel"].map { leader in
+      design.leader = leader
+      return try design.outcome([crash, design.harmless])
+    }
+    let pairs = ReportSummary(outcomes).table.pairs(of: 0, and: 1, in: .of(.write, .fault))
+    XCTAssertEqual(pairs.map(\.own.period?.faults), [[0]])
+  }
+
   func testAHarmlessFaultDoesNotChangeTheWinner() throws {
     try LongRun.require()
     for seed in Seeds.range(LongRun.choose(quick: 1, sample: 2, long: 30)) {

@@ -123,6 +123,26 @@ final class SeveralFaultTests: XCTestCase {
     XCTAssertTrue(report.verdict[0].contains("in the cluster lis"), report.screen)
   }
 
+  func testClientsOfSeveralClustersAreToldWhichOneIsDown() throws {
+    let reads = "from: osl, operation: linearizableGet, \(Self.steady)"
+    let report = try report(
+      Self.federated, loads: "to: waw, \(reads)", "to: lis, \(reads)",
+      faults: "at: 20s, for: 20s, kind: crash, target: lis")
+    XCTAssertTrue(report.verdict[0].contains("in the cluster lis"), report.screen)
+  }
+
+  func testAShortFaultInsideALongOneGetsAWarning() throws {
+    for (length, isDiluted) in [(10, true), (40, false)] {
+      let report = try report(
+        loads: "from: lis, \(Self.steady)",
+        faults: "at: 10s, for: 50s, kind: slowDisk, target: waw, extra: 10us",
+        "at: 15s, for: \(length)s, kind: linkDelay, between: [osl, lis], rtt: 400ms")
+      let screen = report.screen.replacing(/\s+/, with: " ")
+      XCTAssertEqual(screen.contains("10 s of a shared period of 50 s"), isDiluted, screen)
+      XCTAssertEqual(screen.contains("shared period"), isDiluted, screen)
+    }
+  }
+
   func testSeveralOutagesAreToldByTheirNumberAndTheLongest() throws {
     let report = try report(
       loads: "from: lis, members: nearestOnly, \(Self.steady)",

@@ -21,6 +21,27 @@ struct ReportCaveats {
         : "The numbers cover only the finished runs.")
   }
 
+  /// Returns a warning if a fault is in force for less than half of its period, whose figures then
+  /// understate its harm; nil if none is.
+  static func dilutionWarning(of outcome: Outcome) -> String? {
+    for period in outcome.periods {
+      let faults = outcome.faults(in: period).filter { $0.start != nil }
+      let names = faults.map(\.text).distinct
+      for name in names where names.count + period.steps.count > 1 {
+        let repetitions = faults.filter { $0.text == name }
+        let time = repetitions.reduce(0) { total, fault in
+          total &+ min(fault.end ?? period.end, period.end) &- (fault.start ?? period.start)
+        }
+        // The effect of an instant fault can last for the whole period.
+        guard time > 0, time < period.length / 2 else { continue }
+        return "Warning: \"\(outcome.withoutProvider(name))\" lasts \(PlainNumber.duration(time)) "
+          + "of a shared period of \(PlainNumber.duration(period.length)), so the medians and "
+          + "shares in the fault can hide its harm. Also run it alone."
+      }
+    }
+    return nil
+  }
+
   var warnings: [String] {
     let capacity = facts.lazy.compactMap { Self.capacityWarning(of: $0.outcome) }.first
     return [firstElectionWarning, capacity, sampleWarning, compactionNote].compactMap(\.self)

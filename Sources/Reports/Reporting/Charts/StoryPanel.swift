@@ -190,8 +190,8 @@ struct StoryPanel {
       !outcome.hasFederation, !run.downtimes.isEmpty,
       designs[0].card[.apiDowntime]?.metric == run.requestDowntime, let full = run.fullShare()
     else { return nil }
-    let worst = run.wholeRunRecords(run.requestDowntime).sorted { $0.scalar > $1.scalar }.map(
-      \.labels)
+    let records = run.wholeRunRecords(run.requestDowntime)
+    let worst = records.sorted { $0.scalar > $1.scalar }.map(\.labels)
     return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
       let periods = run.downPeriods(
         of: run.requestDowntime, worst.first { $0[.cluster] == name } ?? .none)

@@ -90,9 +90,8 @@ struct ExpectationTable {
     // The row has the worst kind of request, but the metric counts only while all fail.
     let isPartial = card.showsHarm(downtime) && card[downtime]?.affectsAllRequests == false
     // It also counts the gaps between slow answers.
-    let isLonger =
-      outcomes[0].value(metric, .value, filter: filter).present.max() ?? 0 > card[downtime]?.value
-      ?? 0
+    let measured = outcomes[0].value(metric, .value, filter: filter).present.max() ?? 0
+    let isLonger = measured > card[downtime]?.value ?? 0
     if metric == .unserved, isLonger { return "time without an answer" }
     if metric == .unserved, filter[.operation] == nil, isPartial {
       return "downtime of all requests"

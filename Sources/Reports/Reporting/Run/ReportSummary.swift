@@ -75,7 +75,9 @@ package struct ReportSummary {
   /// The warnings about the measurement, and the totals if much was unfinished at the end.
   var warnings: [String] {
     let facts = outcomes.filter { !$0.hasData(.nodesTotal) }.map { ClientExperience(outcome: $0) }
-    guard facts.count == outcomes.count else { return samplingWarnings }
+    let dilution = outcomes.compactMap(ReportCaveats.dilutionWarning).prefix(1)
+    let general: [String] = samplingWarnings + dilution
+    guard facts.count == outcomes.count else { return general }
     let first = facts[0]
     let hasBacklog =
       facts.count == 1
@@ -88,8 +90,8 @@ package struct ReportSummary {
     let notice = older.map {
       "\($0) was saved by an older fedsim, whose latencies include the faults. Simulate it again."
     }
-    return samplingWarnings + notice + (hasBacklog ? first.totalsByResult : [])
-      + ReportCaveats(facts: facts).warnings
+    let totals = hasBacklog ? first.totalsByResult : []
+    return general + notice + totals + ReportCaveats(facts: facts).warnings
   }
 
   /// The federation presets, what the scenarios leave to the defaults of GitOps, and the prices.

@@ -70,7 +70,11 @@ extension ScorecardTable {
   func pairs(of design: Int, and rival: Int, in row: ScoreRow) -> [(
     own: ScoreFigure, best: ScoreFigure
   )] {
-    let all = cards[design].figuresByPlace(of: row)
+    // A period that does no harm only repeats normal operation, or what an earlier fault has left.
+    let harms = cards[design].harmfulChanges(in: row).map(\.figure)
+    let all = cards[design].figuresByPlace(of: row).filter { figure in
+      harms.isEmpty || harms.contains { $0.belongs(to: figure.period) }
+    }
     let details = all.filter { $0.filter[.load] != nil || $0.filter[.from] != nil }
     // Never iterated.
     let byPlace: [[Labels: [ScoreFigure]]] = [design, rival].map {

@@ -325,7 +325,7 @@ package struct Statement {
     case .apiDowntime where figure.metric == .apiDowntime:
       scope.owner = figure.filter[.cluster].map(name)
     case .apiDowntime
-    where outcome.clusters.count > 1 && (!outcome.hasFederation || isOfOtherCluster(figure)):
+    where outcome.clusters.count > 1 && (!outcome.hasFederation || needsClusterName(figure)):
       let region = figure.isEverywhere ? nil : figure.region.map { " from \(shortName($0))" }
       scope.place = causes.cluster(of: figure).map {
         "\(region ?? "") in the cluster \(shortName($0))"
@@ -348,10 +348,13 @@ package struct Statement {
     return scope
   }
 
-  /// Returns whether a downtime is that of lookups which name another cluster than their own.
-  private func isOfOtherCluster(_ figure: ScoreFigure) -> Bool {
-    guard let cluster = causes.cluster(of: figure) else { return false }
-    return !outcome.hasData(.unserved, filter: figure.place.adding(.cluster, cluster))
+  /// Returns whether the region of a federation's clients does not tell which cluster is down for
+  /// them. That is so if they use several clusters, or if their lookups name another one.
+  private func needsClusterName(_ figure: ScoreFigure) -> Bool {
+    guard figure.metric == .kindDowntime else { return false }
+    let records = [Metric.unserved, .kindDowntime].flatMap(outcome.wholeRunRecords)
+    let own = records.filter { $0.labels.matches(figure.place) }
+    return own.compactMap { $0.labels[.cluster] }.distinct.count > 1
   }
 
   private func name(ofCluster cluster: String) -> String {

@@ -61,12 +61,11 @@ extension ScreenTable {
       let row = ScoreRow.allCases.first {
         $0.measured?.period == time.phase && ($0.baseline ?? $0) == usual
       }
-      guard let row,
-        let figure = card.figuresByPlace(of: row).first(where: {
-          $0.filter == change.figure.filter && $0.belongs(to: time.period)
-        }
-        )
-      else { return Span("-", .faint) }
+      let figures = row.map(card.figuresByPlace) ?? []
+      let figure = figures.first {
+        $0.filter == change.figure.filter && $0.belongs(to: time.period)
+      }
+      guard let row, let figure else { return Span("-", .faint) }
       let isHarm = card.harmfulChanges(in: row).contains { $0.figure == figure }
       return Span(row.texts(ofFigures: [figure], as: .compactCell)[0], isHarm ? .harm : .plain)
     }

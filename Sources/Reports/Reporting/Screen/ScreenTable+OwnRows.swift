@@ -48,9 +48,8 @@ extension ScreenTable {
   private func ratesByPeriod(of load: String, _ label: String, _ metric: Metric) -> [Row] {
     let cells = designs.map { design -> [Span] in
       let rates = times.map { time in
-        design.outcome.limited(
-          to: time.phase == .normal ? nil : time.period ?? design.card.periods[0]
-        ).successRate(ofLoad: load, in: time.phase)
+        let period = time.phase == .normal ? nil : time.period ?? design.card.periods[0]
+        return design.outcome.limited(to: period).successRate(ofLoad: load, in: time.phase)
       }
       return zip(times, rates).map { time, rate in
         guard let rate else { return Span("-", .faint) }
