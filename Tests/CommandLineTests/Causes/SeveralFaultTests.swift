@@ -83,7 +83,8 @@ final class SeveralFaultTests: XCTestCase {
 
   func testOnlyTheWaitForAClusterThatIsDownIsExcused() throws {
     let (load, crash) = ("from: osl, \(Self.steady)", "at: 8s, for: 25s, kind: crash, target: lis")
-    XCTAssertEqual(try report(Self.federated, loads: load, faults: crash).harms, [])
+    let alone = try report(Self.federated, loads: load, faults: crash)
+    XCTAssertEqual(alone.harms, [])
     let both = try report(
       Self.federated, loads: load, faults: crash,
       "at: 45s, for: 10s, kind: partition, isolate: lis",
