@@ -67,12 +67,12 @@ final class OrdinaryCauseTests: XCTestCase {
         "load.valueSize=50kB",
         "groups.quota=1MB", "groups.compactEvery=8s")
       XCTAssertEqual(text.contains("`defragment` every member"), first.isEmpty, text)
-      XCTAssertFalse(text.contains("Add the step `disarmAlarm`"), text)
+      XCTAssertFalse(text.contains("then run `disarmAlarm`"), text)
     }
     let forgotten = try screen(
       "\(base)load: [\(puts)]\nsteps: [{ at: 30s, do: defragment }]", "load.valueSize=50kB",
       "groups.quota=1MB", "groups.compactEvery=8s")
-    check(forgotten, has: "Add the step `disarmAlarm`", not: "alarm returns")
+    check(forgotten, has: "then run `disarmAlarm`", not: "alarm returns")
   }
 
   func testAPIServersBackOffUnlessTheyHaveAnotherMember() throws {

@@ -57,7 +57,9 @@ extension Outcome {
         && !hasData(.stepsFailed, filter: cluster.with(kind: "disarmAlarm"))
     }
     guard isForgotten else { return [] }
-    return ["Freeing space does not clear the NOSPACE alarm. Add the step `disarmAlarm`."]
+    return [
+      "To clear the NOSPACE alarm, compact, `defragment` every member, and then run `disarmAlarm`."
+    ]
   }
 
   /// Returns the main cause for which `holders` have lost leases, and a second one that accounts
