@@ -103,14 +103,6 @@ final class ImportedSettingTests: XCTestCase {
           "services.pg.dataDurability": durability, "services.pg.synchronousStandby": "any",
         ])
     }
-    let remote =
-      "postgresql: { syncReplicaElectionConstraint: { enabled: true, "
-      + "nodeLabelsAntiAffinity: [topology.kubernetes.io/region] } }"
-    try assertValues(
-      cluster("instances: 3, maxSyncReplicas: 1, " + remote),
-      ["services.pg.synchronousStandby": nil])
-    try assertValues(
-      cluster("instances: 3, maxSyncReplicas: 2"), ["services.pg.synchronousStandby": nil])
     let repeated = try cluster("instances: 2, maxSyncReplicas: 1, instances: 3")
     try assertValues(repeated, ["services.pg.replicas": "3", "services.pg.synchronous": "true"])
     assertWarns(repeated, "appears twice")

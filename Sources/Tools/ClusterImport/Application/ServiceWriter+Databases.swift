@@ -83,16 +83,9 @@ extension ServiceWriter {
     entry.add("replication", database.manager == .cloudNativePG ? "primary" : "lock", origin)
     if writable == nil { entry.ignored.append("that it is the standby of a database elsewhere") }
     // Replication between clusters is asynchronous, and only that within one is synchronous.
-    if database.isSynchronous, service.homes.count == 1, service.replicas[primary] > 1 {
-      entry.add("synchronous", .bool(true), origin)
-      if !database.needsRemoteStandby {
-        let isPatroni = database.manager != .cloudNativePG
-        entry.add(
-          "synchronousStandby", "any",
-          isPatroni ? .assumed("no instance has the tag nosync") : origin)
-      }
-      if database.prefersAvailability { entry.add("dataDurability", "preferred", origin) }
-    } else if database.isSynchronous {
+    if database.confirmations > 0, service.homes.count == 1, service.replicas[primary] > 1 {
+      addSynchrony(of: database, instances: service.replicas[primary], in: primary, to: &entry)
+    } else if database.confirmations > 0 {
       entry.ignored.append("synchronous replication, with one instance or in several clusters")
     }
     if database.failoverDelay > 0 {
@@ -107,4 +100,63 @@ extension ServiceWriter {
     entry.add(
       "regions", .strings(regions.map { names[$0] }), .read("the primary's region comes first"))
   }
+
+  /// Adds the keys of synchronous replication. Local standbys confirm writes wherever the real
+  /// settings allow that, because the loss of their region can then lose writes.
+  private func addSynchrony(
+    of database: ReplicatedDatabase, instances: Int, in cluster: Int, to entry: inout Entry
+  ) {
+    let origin = Origin.read(database.manager.rawValue)
+    let together = mostInstancesInOneRegion(of: instances, in: cluster)
+    let localStandbys = (database.selectsNodes ? instances : together) - 1
+    let remoteStandbys = instances - together
+    guard database.eligibleStandbys != .onlyRemote || remoteStandbys > 0 else {
+      return entry.ignored.append(
+        "synchronous replication, because no standby is in another region, as "
+          + "syncReplicaElectionConstraint demands")
+    }
+    let excludesLocalStandbys: Bool =
+      switch database.eligibleStandbys {
+      case .all: false
+      case .onlyRemote: true
+      case .remoteIfEnough:
+        remoteStandbys >= (database.prefersAvailability ? 1 : database.confirmations)
+      }
+    // The model has one confirmation, which stands for the slowest of several.
+    let lacksLocalStandbys = database.confirmations > max(1, localStandbys)
+    entry.add("synchronous", .bool(true), origin)
+    if !excludesLocalStandbys, !lacksLocalStandbys {
+      let isPatroni = database.manager != .cloudNativePG
+      entry.add(
+        "synchronousStandby", "any", isPatroni ? .assumed("no instance has the tag nosync") : origin
+      )
+    }
+    if database.prefersAvailability { entry.add("dataDurability", "preferred", origin) }
+    guard database.confirmations > 1 else { return }
+    let standIn =
+      excludesLocalStandbys || lacksLocalStandbys
+      ? "one in another region, if there is any, stands for them"
+      : "the quickest stands for them, as one region can hold them all and lose their writes"
+    entry.ignored.append(
+      "more than one synchronous replica; \(standIn), and the loss of a standby can stop real "
+        + "writes for longer")
+  }
+
+  /// Returns how many of `instances` the scheduler may put into one region of `cluster`, if it
+  /// spreads them over the nodes or over the zones.
+  private func mostInstancesInOneRegion(of instances: Int, in cluster: Int) -> Int {
+    let workers = clusters[cluster].layout.workers
+    let zones = workers.map { ZoneOfRegion(region: $0.region, name: $0.zone) }.distinct
+    let shares = [workers.map(\.region), zones.map(\.region)].flatMap { places in
+      places.distinct.map { region in
+        (instances * places.count { $0 == region } + places.count - 1) / places.count
+      }
+    }
+    return shares.max() ?? instances
+  }
+}
+
+private struct ZoneOfRegion: Hashable {
+  let region: Int
+  let name: String?
 }

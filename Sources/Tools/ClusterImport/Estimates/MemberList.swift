@@ -72,15 +72,20 @@ struct MemberList {
     }
   }
 
-  /// Adds the members that only a health check names. Endpoints without a host of their own, such
-  /// as loopback addresses, count only if nothing else is known.
+  /// Adds the members that only a health check or an error names. Healthy endpoints without a host
+  /// of their own, such as loopback addresses, count only if nothing else is known.
   private mutating func addEndpoints(_ endpoints: [ListedMember]) {
     let named = endpoints.filter { !$0.hosts.isEmpty }.sorted { $0.sortKey < $1.sortKey }
     if members.isEmpty, !endpoints.isEmpty {
       (members, origin) = (named.isEmpty ? endpoints : named, .read("endpoint health"))
-    } else if members.allSatisfy({ !$0.hosts.isEmpty }) {
-      let hosts = members.flatMap(\.hosts)
+      return
+    }
+    let hosts = members.flatMap(\.hosts)
+    if members.allSatisfy({ !$0.hosts.isEmpty }), hosts.distinct.count == hosts.count {
       members += named.filter { !$0.hosts.contains(where: hosts.contains) }
+    } else {
+      // Only ports tell these members apart, and an endpoint without a status is none of them.
+      members += endpoints.filter(\.lacksStatus)
     }
   }
 

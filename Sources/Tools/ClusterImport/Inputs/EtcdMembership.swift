@@ -33,6 +33,8 @@ struct ListedMember {
   var isHealthy: Bool = true
   /// The URL that a health check has tried, which is all that it tells about a member.
   var endpoint: String?
+  /// Whether `endpoint status` has failed for that URL, so that no entry of the status has it.
+  var lacksStatus: Bool = false
   /// What the member reports in an endpoint status; nil if it has no entry there.
   var version: String?
   var term: Double = 0
@@ -61,7 +63,7 @@ extension ListedMember {
 /// What all reports of etcdctl together say about a cluster.
 struct EtcdMembership {
   private(set) var members: [ListedMember] = []
-  /// The entries of health checks, which have no ids.
+  /// The entries of health checks and the endpoints without a status, which have no ids.
   private(set) var endpoints: [ListedMember] = []
   /// Whether `members` comes from a member list, and so includes members that are down.
   private(set) var isComplete: Bool = false

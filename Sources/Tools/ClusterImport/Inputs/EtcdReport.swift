@@ -6,6 +6,8 @@ struct EtcdReport {
     case memberList = "a member list"
     case status = "an endpoint status"
     case health = "a health check"
+    /// The lines that `endpoint status` prints for the members that do not answer.
+    case failures = "an error report"
   }
 
   let kind: Kind
@@ -46,8 +48,8 @@ struct EtcdReport {
   var description: String {
     let count = members.map { $0.id?.hexadecimal ?? $0.endpoint }.distinct.count
     let leader = members.firstIndex(where: \.isLeader).map { ", whose entry \($0 + 1) leads" }
-    return "\(kind.rawValue) of \(counted(count, kind == .health ? "endpoint" : "member"))"
-      + (leader ?? "")
+    let noun = kind == .health || kind == .failures ? "endpoint" : "member"
+    return "\(kind.rawValue) of \(counted(count, noun))" + (leader ?? "")
   }
 
   mutating func add(_ member: ListedMember) throws(ImportError) {
@@ -58,7 +60,7 @@ struct EtcdReport {
 
   private func entry(_ node: JSONNode) -> ListedMember? {
     switch kind {
-    case .health:
+    case .health, .failures:
       return node["endpoint"]?.string.map {
         ListedMember(endpoint: $0, isHealthy: node["health"]?.text == "true")
       }

@@ -11,17 +11,30 @@ struct ReplicatedDatabase {
     case patroni = "Patroni"
   }
 
+  /// The standbys that may confirm a write.
+  enum Eligibility {
+    case all
+    /// Those in other regions, even if there are too few or none (replication/legacy.go).
+    case onlyRemote
+    /// Those in other regions if there are enough of them, and else all (replication/explicit.go).
+    case remoteIfEnough
+  }
+
   private static let crunchyLabel: String = "postgres-operator.crunchydata.com/cluster"
-  private static let severalStandbys: String =
-    "more than one synchronous replica; one in another region, if there is any, stands for them, "
-    + "so the loss of a standby can stop real writes for longer"
+  /// The keys of CloudNativePG's `synchronous` that the import reads or names.
+  private static let synchronousKeys: [String] = [
+    "method", "number", "dataDurability", "failoverQuorum", "standbyNamesPre", "standbyNamesPost",
+    "maxStandbyNamesFromCluster", "nodeFailureDomainKeys", "podFailureDomainKeys",
+  ]
   static let cloudNativeLabel: String = "cnpg.io/cluster"
 
   let id: ObjectName
   let manager: Operator
-  private(set) var isSynchronous: Bool = false
-  /// Whether only a standby in another region may confirm a write.
-  private(set) var needsRemoteStandby: Bool = false
+  /// The number of standbys that must confirm a write.
+  private(set) var confirmations: Int = 0
+  private(set) var eligibleStandbys: Eligibility = .all
+  /// Whether the resource selects its nodes, which may all be in one region.
+  private(set) var selectsNodes: Bool = false
   /// Whether CloudNativePG lets writes go on without a standby once none is ready.
   private(set) var prefersAvailability: Bool = false
   /// Whether it follows a primary in another cluster.
@@ -101,27 +114,12 @@ struct ReplicatedDatabase {
 
   private mutating func readCloudNative(_ spec: JSONNode) {
     let explicit = spec["postgresql"]?["synchronous"]
-    let confirmations =
-      count(explicit?["number"], of: "synchronous.number")
-      ?? ["minSyncReplicas", "maxSyncReplicas"].compactMap { count(spec[$0], of: $0) }.max() ?? 0
-    isSynchronous = confirmations > 0
+    if let explicit { readSynchronous(explicit) } else { readOlderSynchronousFields(spec) }
     // With the older fields, the operator always lowers the number to that of the ready standbys
     // (pkg/postgres/replication/legacy.go).
     prefersAvailability = explicit == nil || explicit?["dataDurability"]?.text == "preferred"
-    // The constraint applies only to the older fields.
-    let constraint = explicit == nil ? spec["postgresql"]?["syncReplicaElectionConstraint"] : nil
-    let labels = constraint?["nodeLabelsAntiAffinity"]?.elements?.compactMap(\.text) ?? []
-    needsRemoteStandby =
-      constraint?["enabled"]?.text == "true" && labels.contains { $0.hasSuffix("/region") }
     if explicit != nil, spec["postgresql"]?["syncReplicaElectionConstraint"] != nil {
       ignored.append("syncReplicaElectionConstraint, which works only with maxSyncReplicas")
-    }
-    if explicit?["failoverQuorum"]?.text == "true" {
-      ignored.append("failoverQuorum, which refuses a failover that could lose writes")
-    }
-    if confirmations > 1 { requireSeveralStandbys() }
-    if explicit?["standbyNamesPre"] ?? explicit?["standbyNamesPost"] != nil {
-      ignored.append("synchronous standbys outside of the cluster")
     }
     isStandby =
       spec["replica"]?["enabled"]?.text == "true"
@@ -132,38 +130,71 @@ struct ReplicatedDatabase {
     readPlacement([spec["affinity"] ?? [:]])
   }
 
-  /// A write that needs several standbys waits for the more distant ones too.
-  private mutating func requireSeveralStandbys() {
-    needsRemoteStandby = true
-    ignored.append(Self.severalStandbys)
+  private mutating func readSynchronous(_ settings: JSONNode) {
+    confirmations = count(settings["number"], of: "synchronous.number") ?? 0
+    if Self.namesOnlyRegions(settings["nodeFailureDomainKeys"]) {
+      eligibleStandbys = .remoteIfEnough
+    }
+    if settings["podFailureDomainKeys"] != nil {
+      ignored.append("podFailureDomainKeys, which works only if every pod has those labels")
+    }
+    if settings["failoverQuorum"]?.text == "true" {
+      ignored.append("failoverQuorum, which refuses a failover that could lose writes")
+    }
+    if settings["standbyNamesPre"] ?? settings["standbyNamesPost"] != nil {
+      ignored.append("synchronous standbys outside of the cluster")
+    } else if settings["maxStandbyNamesFromCluster"] != nil {
+      ignored.append("maxStandbyNamesFromCluster, which limits the standbys that may confirm")
+    }
+    let unknown = (settings.members ?? []).map(\.key).filter { !Self.synchronousKeys.contains($0) }
+    ignored += unknown.prefix(5).map { "the unknown key synchronous.\($0.prefix(60))" }
+  }
+
+  /// Reads `minSyncReplicas` and `maxSyncReplicas`, to which alone the election constraint applies.
+  private mutating func readOlderSynchronousFields(_ spec: JSONNode) {
+    let least = count(spec["minSyncReplicas"], of: "minSyncReplicas") ?? 0
+    confirmations = max(least, count(spec["maxSyncReplicas"], of: "maxSyncReplicas") ?? 0)
+    let constraint = spec["postgresql"]?["syncReplicaElectionConstraint"]
+    if constraint?["enabled"]?.text == "true",
+      Self.namesOnlyRegions(constraint?["nodeLabelsAntiAffinity"])
+    {
+      eligibleStandbys = .onlyRemote
+    }
+  }
+
+  /// Returns whether `labels` exclude the primary's region. A standby qualifies if any one label
+  /// differs, so a label of zones or hosts beside that of regions admits local standbys.
+  private static func namesOnlyRegions(_ labels: JSONNode?) -> Bool {
+    let names = labels?.elements?.compactMap(\.text) ?? []
+    return !names.isEmpty && names.allSatisfy { $0.hasSuffix("/region") }
   }
 
   /// Applies `synchronous_commit`, with some values of which no commit waits for a standby.
   private mutating func readCommitMode(_ postgres: JSONNode?) {
     let mode = postgres?["parameters"]?["synchronous_commit"]?.text?.lowercased()
-    if ["off", "local", "false"].contains(mode) { isSynchronous = false }
+    if ["off", "local", "false"].contains(mode) { confirmations = 0 }
   }
 
   /// Records the selections of nodes in `parts` of a resource as ignored.
   private mutating func readPlacement(_ parts: [JSONNode]) {
     let selections = parts.flatMap { [$0["nodeSelector"], $0["nodeAffinity"]] }
     if selections.contains(where: { $0?.members?.isEmpty == false }) {
+      selectsNodes = true
       ignored.append("a database operator's selection of nodes")
     }
   }
 
   private mutating func readPatroni(_ settings: JSONNode, ttl: JSONNode?, loopWait: JSONNode?) {
     func isOn(_ key: String) -> Bool { ["true", "on", "quorum"].contains(settings[key]?.text) }
-    isSynchronous = isOn("synchronous_mode")
+    if isOn("synchronous_mode") {
+      confirmations = count(settings["synchronous_node_count"], of: "synchronous_node_count") ?? 1
+    }
     if isOn("synchronous_mode_strict") { ignored.append("Patroni's synchronous_mode_strict") }
     if isOn("pause") { ignored.append("Patroni's pause, which turns off automatic failover") }
     for key in ["primary_start_timeout", "master_start_timeout"] where settings[key] != nil {
       ignored.append("Patroni's \(key)")
     }
     if isOn("failsafe_mode") { patroni.append(("failsafeMode", .bool(true))) }
-    if isSynchronous, settings["synchronous_node_count"]?.wholeNumber ?? 1 > 1 {
-      requireSeveralStandbys()
-    }
     let (given, defaults) = ([ttl, loopWait, settings["retry_timeout"]], [30, 10, 10])
     let read = zip(given, defaults).compactMap { $0 == nil ? $1 : $0?.wholeNumber }
     guard read.count == 3, read[0] <= 3_600 else {

@@ -38,6 +38,8 @@ struct EtcdRow {
       content = .entry(.status, member)
     } else if let member = Self.health(cells, line: line) {
       content = .entry(.health, member)
+    } else if let member = Self.unreachable(words) {
+      content = .entry(.failures, member)
     } else {
       return nil
     }
@@ -100,6 +102,15 @@ struct EtcdRow {
     }
     let whole = (number * unit / 0x1p30).rounded() * 0x1p30
     return abs(whole / unit - number) <= (number < 10 ? 0.05 : 0.5) ? whole : number * unit
+  }
+
+  /// Reads "Failed to get the status of endpoint URL (ERROR)".
+  private static func unreachable(_ words: [String]) -> ListedMember? {
+    let opening = ["Failed", "to", "get", "the", "status", "of", "endpoint"]
+    guard words.starts(with: opening), words.count > opening.count + 1 else { return nil }
+    var member = ListedMember(endpoint: words[opening.count], isHealthy: false)
+    member.lacksStatus = true
+    return member
   }
 
   private static func health(_ cells: [String], line: String) -> ListedMember? {
