@@ -84,17 +84,21 @@ extension DesignReport {
       + "\(Upstream.maxSyncReplicas), under which writes go on alone if no such standby is ready."
   }
 
-  /// The price of synchronous replication, and what an operator's failover needs.
-  var replicationSentences: [String] {
+  /// The price of synchronous replication.
+  var synchronyPrice: [String] {
     let normal = designs[0].trials[0]
     let waits = normal.trial.plan.services.filter(\.isSynchronous).compactMap { service in
       normal.outcome.value(.commitWait, .value, filter: Labels(.service, service.name)).present
         .max()
         .map { "\(time($0)) to each write of \(service.name)" }
     }
-    return (waits.isEmpty ? [] : ["Synchronous replication adds \(waits.listed)."])
-      + (needsOperatorStandby(designs[0])
-        ? ["The database must have a standby pod in another region."] : [])
+    return waits.isEmpty ? [] : ["Synchronous replication adds \(waits.listed)."]
+  }
+
+  /// What an operator's failover needs.
+  var standbySentence: [String] {
+    needsOperatorStandby(designs[0])
+      ? ["The database must have a standby pod in another region."] : []
   }
 
   /// Why a design fails the limit on the data loss, if its database cannot be synchronous.

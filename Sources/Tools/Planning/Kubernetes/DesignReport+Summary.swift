@@ -7,24 +7,48 @@ import FedsimText
 
 // The verdict of a plan for Kubernetes: first whether to stretch or federate, and then the tool.
 extension DesignReport {
-  /// The findings that fit a verdict, in the order of reading, and the others.
-  var abridgedFindings: (sentences: [String], others: [String]) {
-    let all = findings.flatMap { rank, sentences in sentences.map { (rank: rank, text: $0) } }
-    let kept = all.sorted { $0.rank < $1.rank }.reduce(into: [String]()) { kept, next in
-      if kept.isEmpty || next.rank < .max && (kept + [next.text]).wordCount <= PlanScreen.maxWords {
-        kept.append(next.text)
-      }
+  /// Sentences of a verdict, and their claim on its room.
+  private struct Findings {
+    /// Those with the lowest rank get room first, and those with the highest possible one never do.
+    let rank: Int
+    let sentences: [String]
+    /// Whether the result holds only if they do. They are then shown whatever their length.
+    var areConditions: Bool = false
+
+    init(_ rank: Int, _ sentences: [String]) { (self.rank, self.sentences) = (rank, sentences) }
+
+    static func conditions(_ sentences: [String]) -> Findings {
+      var findings = Findings(0, sentences)
+      findings.areConditions = true
+      return findings
     }
-    return (all.map(\.text).filter(kept.contains), all.map(\.text).filter { !kept.contains($0) })
   }
 
-  /// The recommendation with its reasons, or else which requirements to relax. Those with the
-  /// lowest rank get room first, and those with the highest possible one never do.
-  private var findings: [(rank: Int, sentences: [String])] {
+  /// The rank up to which a finding is a reason for the result, which no condition displaces.
+  private static let lastRankOfReasons: Int = 2
+
+  /// The findings that fit a verdict, in the order of reading, and the others.
+  var abridgedFindings: (sentences: [String], others: [String]) {
+    let all = findings
+    let conditions = all.filter(\.areConditions).flatMap(\.sentences)
+    var kept: [String] = []
+    for group in all.filter({ !$0.areConditions }).sorted(by: { $0.rank < $1.rank }) {
+      let competitors = group.rank > Self.lastRankOfReasons ? conditions : []
+      for sentence in group.sentences where group.rank < .max {
+        let fits = (kept + competitors + [sentence]).wordCount <= PlanScreen.maxWords
+        if kept.isEmpty || fits { kept.append(sentence) }
+      }
+    }
+    let (sentences, shown) = (all.flatMap(\.sentences), kept + conditions)
+    return (sentences.filter(shown.contains), sentences.filter { !shown.contains($0) })
+  }
+
+  /// The recommendation with its reasons and conditions, or else which requirements to relax.
+  private var findings: [Findings] {
     guard let best = ranking.recommended else {
       return [
-        (0, refusal), (request.application.hasDatabase ? .max : 1, dataSentence),
-        (2, promotionSentence), (2, caveats),
+        Findings(0, refusal), Findings(request.application.hasDatabase ? .max : 1, dataSentence),
+        .conditions(promotionSentence), Findings(2, caveats + caveatsOfOthers),
       ]
     }
     // A limit on a row that nobody has asked about is seldom a reason to choose another design.
@@ -32,14 +56,15 @@ extension DesignReport {
       ![.callDowntime, .cost].contains($0.row) && request.limit(on: $0.row) == nil
     }
     return [
-      (0, [recommendation(of: best), worstOutageSentence] + replicasSentence + routingSentence),
-      (best.worstOutage.hasPromotion ? 7 : 3, settingsSentence), (2, reason(for: best)),
-      (1, passingPromotion + synchronyAdvice + regressions), (5, todaysDesign), (1, dataSentence),
-      (request.fasterPromotion == nil ? 3 : 0, promotionSentence), (3, splitBrainSentence),
-      (4, weaknesses(of: best) + replicationSentences),
-      (6, standbyChoice), (7, caveats), (isRemote == true ? .max : 6, alternativeSentence),
-      (8, toolChoice),
-      (.max, [pricedSentence] + requirements(metBy: best) + sizingSentences),
+      Findings(0, [recommendation(of: best), worstOutageSentence]),
+      .conditions(replicasSentence + routingSentence + settingsSentence),
+      Findings(2, reason(for: best)), Findings(1, passingPromotion + synchronyAdvice + regressions),
+      Findings(2, todaysDesign), .conditions(dataSentence + promotionSentence + splitBrainSentence),
+      Findings(4, weaknesses(of: best) + synchronyPrice),
+      .conditions(standbySentence), Findings(6, standbyChoice), .conditions(caveats),
+      Findings(7, caveatsOfOthers), Findings(isRemote == true ? .max : 6, alternativeSentence),
+      Findings(8, toolChoice),
+      Findings(.max, [pricedSentence] + requirements(metBy: best) + sizingSentences),
     ]
   }
 
@@ -326,18 +351,24 @@ extension DesignReport {
     ]
   }
 
-  /// Sentences on what is assumed about the application.
+  /// Sentences on what the first design assumes about the application.
   private var caveats: [String] {
-    let proposed = designs.first { !$0.kind.usesTodaysMachines && $0.design.workers.count > 1 }
-    let shown = designs[0].kind.usesTodaysMachines ? proposed ?? designs[0] : designs[0]
-    let added = DesignWriter(shown.design, request).caveats
-    let isOwn = shown.kind == designs[0].kind
     let clauses =
-      request.application.caveats + (isOwn ? added : [])
+      request.application.caveats + DesignWriter(designs[0].design, request).caveats
       + (designs[0].kind == .standby ? ["operators scale up after 2 min"] : [])
     let isExcusing = designs[0].trials.contains(where: \.trial.excusesUsers)
     return (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
-      + (isOwn || added.isEmpty ? [] : ["The other designs assume that \(added.listed)."])
       + (isExcusing ? ["Users in an isolated region do not count if they need the database."] : [])
+  }
+
+  /// The sentence on what the proposed designs assume, if today's design is the first.
+  private var caveatsOfOthers: [String] {
+    guard designs[0].kind.usesTodaysMachines,
+      let other = designs.first(where: {
+        !$0.kind.usesTodaysMachines && $0.design.workers.count > 1
+      })
+    else { return [] }
+    let clauses = DesignWriter(other.design, request).caveats
+    return clauses.isEmpty ? [] : ["The other designs assume that \(clauses.listed)."]
   }
 }
