@@ -14,6 +14,8 @@ public struct Outcome: Sendable {
   public var document: String = ""
   /// Canonical text of load, duration and warm-up; equal texts are comparable loads.
   public var loadSignature: String = ""
+  /// The same text with the clients' settings at their defaults; nil in results before 0.8.
+  package var demandSignature: String?
   /// Canonical text of the faults and of the steps that destroy members; nil in old result files.
   package var faultSignature: String?
   /// The configured run length and the unmeasured warm-up at its start, in simulated nanoseconds.
@@ -30,8 +32,12 @@ public struct Outcome: Sendable {
   public var hasFederation: Bool = false
   public var faults: [FaultSummary] = []
   public var rules: [ExpectRule] = []
+  /// Whether a limit must hold for every region and kind of request, with failures counted.
+  package var hasStrictLimits: Bool = false
   /// Warnings about the scenario's configuration.
   public var warnings: [ScenarioWarning] = []
+  /// The codes of the warnings that the scenario does not want to be told of.
+  package var suppressedWarnings: [String] = []
   /// The result of each run, in ascending order of seed.
   public var runs: [SeedResult] = []
   /// The layout as a phrase, such as "one cluster over three regions"; empty in old result files.
@@ -94,6 +100,13 @@ public struct Outcome: Sendable {
 }
 
 extension Outcome {
+  /// Returns whether the clients of `other` ask for the same as these, whatever their timeouts and
+  /// other settings.
+  package func hasSameDemand(as other: Outcome) -> Bool {
+    loadSignature == other.loadSignature
+      || demandSignature ?? loadSignature == other.demandSignature ?? other.loadSignature
+  }
+
   /// This outcome without its interrupted runs, whose metrics cover less simulated time.
   public var complete: Outcome {
     var complete = self

@@ -2,6 +2,10 @@
 public struct ScenarioWarning: Equatable, Sendable {
   /// The code of the warning that a timer expires although nothing has failed.
   public static let timersMustFail: String = "W214"
+  /// The codes of the warnings that a limit is met only without `strictLimits`, and that the seeds
+  /// cannot tell whether a change is beyond the limit of a rule.
+  package static let lenientPass: String = "W216"
+  package static let doubtfulChange: String = "W217"
 
   /// The code that `fedsim list codes` explains, such as "W202"; empty if it has none.
   public var code: String

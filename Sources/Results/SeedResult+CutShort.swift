@@ -3,12 +3,7 @@ import FedsimStatistics
 // A run can end in the middle of an outage, a catch-up or a rollout. The time so far is then only a
 // lower bound, and must not satisfy an upper limit.
 extension SeedResult {
-  /// The metrics of continuous work, some of which is in flight at any time.
-  private static let continuousWork: [Metric] = [
-    .syncLag, .discoveryLag, .statusLag, .deletion, .drift, .watchDelay, .watchCommitDelay,
-    .leaseExpiry, .leaseOverdue,
-  ]
-  /// The age in nanoseconds up to which such work is never stalled.
+  /// The age in nanoseconds up to which continuous work is never stalled.
   private static let leastStall: Int64 = 1_000_000_000
 
   /// Returns the records of what had not ended with the run, without the work that is ordinarily
@@ -25,7 +20,7 @@ extension SeedResult {
       // The downtime of all requests does not grow while only the reads or the writes fail.
       return open.filter { $0.labels[.operation] == filter[.operation] }
     case .convergence: return unfinished(.syncLag).isEmpty ? [] : open
-    case _ where !open.isEmpty && Self.continuousWork.contains(metric):
+    case _ where !open.isEmpty && metric.isContinuousWork:
       let ordinary = ordinaryAge(of: metric, filter)
       return open.filter { isStalled($0, ordinaryAge: ordinary) }
     default: return open
@@ -52,12 +47,10 @@ extension SeedResult {
     guard !open.isEmpty else { return nil }
     guard metric.entry.kind == .distribution else { return .max }
     guard let all = histogram(metric, filter: filter, window: window) else { return nil }
-    let rank: Int64? = statistic == .min ? 0 : statistic.partsPerMillion
-    guard let rank else { return statistic == .count ? nil : .max }
+    guard statistic != .count else { return nil }
+    guard statistic != .max, statistic != .mean else { return .max }
     let finished = all.removing(open)
-    let position = max(1, (Int128(all.count) * Int128(rank) + 999_999) / 1_000_000)
-    guard position <= finished.count else { return .max }
-    return finished.quantile(partsPerMillion: Int64(position * 1_000_000 / Int128(finished.count)))
+    return finished.value(of: statistic, withUnbounded: all.count - finished.count)
   }
 
   /// Whether replication is overloaded until the last tenth of the run.
@@ -92,9 +85,19 @@ extension SeedResult {
   }
 }
 
+extension Metric {
+  private static let continuousWork: [Metric] = [
+    .syncLag, .discoveryLag, .statusLag, .deletion, .drift, .watchDelay, .watchCommitDelay,
+    .leaseExpiry, .leaseOverdue,
+  ]
+
+  /// Whether the metric measures work of which some is in flight at any time.
+  var isContinuousWork: Bool { Self.continuousWork.contains(self) }
+}
+
 extension Histogram {
   /// Returns these samples without those of `records`.
-  fileprivate func removing(_ records: [MetricRecord]) -> Histogram {
+  func removing(_ records: [MetricRecord]) -> Histogram {
     // The counts by the upper bound of their bucket. Never iterated.
     var removed: [Int64: Int64] = [:]
     for (value, count) in records.flatMap({ $0.value.histogram?.nonZero ?? [] }) {
@@ -102,7 +105,7 @@ extension Histogram {
     }
     var rest = Histogram()
     for (value, count) in nonZero where count > removed[value] ?? 0 {
-      rest.record(value, times: count - (removed[value] ?? 0))
+      rest.record(Swift.min(value, max), times: count - (removed[value] ?? 0))
     }
     return rest
   }

@@ -39,6 +39,23 @@ final class ScenarioTests: XCTestCase {
     }
   }
 
+  func testStrictLimitsApplyToExpectationsButNotToFigures() throws {
+    let yaml = """
+      duration: 3s
+      regions: [us-east-1, us-west-2]
+      groups: [{ name: etcd, members: { us-east-1: 1 } }]
+      load:
+        - { name: near, from: us-east-1, arrivals: { fixed: 20/s } }
+        - { name: far, from: us-west-2, arrivals: { fixed: 2/s } }
+      suppressWarnings: [W216]
+      """
+    let limit = "client.write.latency p50 < 30ms"
+    try Scenario(yaml: yaml).run().expect(limit)
+    let strict = try Scenario(yaml: yaml, set: ["strictLimits=true"]).run()
+    assertThrows(.unmetExpectation, "us-west-2") { try strict.expect(limit) }
+    XCTAssertLessThan(try strict.duration("client.write.latency p50"), .milliseconds(30))
+  }
+
   func testAnInvalidScenarioThrowsWhatTheCommandPrints() throws {
     try withFolder { folder in
       let path = folder + "/wrong.yaml"

@@ -70,7 +70,7 @@ public struct ScenarioResult: Sendable {
     let values = outcome.value(metric, statistic, filter: rule.filter)
     // A figure is final if the expectation that it is no larger can be decided.
     (rule.comparison, rule.limit) = (.atMost, values.present.max() ?? 0)
-    outcome.rules = [rule]
+    (outcome.rules, outcome.hasStrictLimits) = ([rule], false)
     if let item = Judgement(outcome).items.first, item.verdict != .met {
       let seed = item.undecidedSeeds.first
       var error = ScenarioError(
@@ -93,8 +93,10 @@ public struct ScenarioResult: Sendable {
   func judge(_ rules: [ExpectRule], replay: Replay) throws(ScenarioError) {
     var judged = outcome
     judged.rules = rules
-    let verdict = VerdictText(Judgement(judged), of: scenario.input.name)
-    Warnings.report(lines: verdict.warnings)
+    let verdict = VerdictText(
+      Judgement(judged), of: scenario.input.name, isStrict: judged.hasStrictLimits)
+    let isQuiet = judged.suppressedWarnings.contains(ScenarioWarning.lenientPass)
+    Warnings.report(lines: verdict.warnings + (isQuiet ? [] : verdict.lenientPasses))
     guard var error = verdict.error else { return }
     error.replay = replay
     error.replay?.failingSeed = verdict.failingSeed

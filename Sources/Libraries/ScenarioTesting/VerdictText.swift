@@ -5,8 +5,11 @@ internal import FedsimText
 struct VerdictText {
   private let judgement: Judgement
   private let name: String
+  /// Whether the scenario has `strictLimits`.
+  private let isStrict: Bool
 
-  init(_ judgement: Judgement, of name: String) {
+  init(_ judgement: Judgement, of name: String, isStrict: Bool) {
+    self.isStrict = isStrict
     self.judgement = judgement
     self.name = name
   }
@@ -49,17 +52,43 @@ struct VerdictText {
       .map { "warning: " + line(for: $0) }
   }
 
-  private func line(for item: Judgement.Item) -> String {
-    let rule = item.rule
+  /// A line for each expectation that is met only without `strictLimits`.
+  var lenientPasses: [String] {
+    judgement.items.filter(\.isLenientPass).map { item in
+      "warning: \(start(ofLineFor: item.rule)) meets its limit, but with strictLimits it is "
+        + "\(Self.hiddenText(of: item) ?? "") [\(ScenarioWarning.lenientPass)]"
+    }
+  }
+
+  private func start(ofLineFor rule: ExpectRule) -> String {
     let place = rule.line > 0 ? "\(name):\(rule.line)" : name
+    return "\(place): \(Self.subject(of: rule, withLabels: true))"
+  }
+
+  /// Returns the figure that the pooled one hides, with its labels; nil if there is none.
+  private static func hiddenText(of item: Judgement.Item) -> String? {
+    guard let figure = item.strict?.figure else { return nil }
+    let value =
+      figure.isUnbounded
+      ? "unbounded (\(text(figure.unansweredShare, in: .ratio)) failed or were lost)"
+      : text(figure.value, in: item.rule.unit)
+    return value + (figure.place == .none ? "" : " for \(text(of: figure.place))")
+  }
+
+  private static func text(of labels: Labels) -> String {
+    "{" + labels.pairs.map { "\($0.name.rawValue)=\($0.value)" }.joined(separator: ",") + "}"
+  }
+
+  private func line(for item: Judgement.Item) -> String {
+    let (rule, start) = (item.rule, start(ofLineFor: item.rule))
     let seed = Self.seed(of: item).map { " in seed \($0)" } ?? ""
-    let start = "\(place): \(Self.subject(of: rule, withLabels: true))"
     guard item.verdict == .failed else { return "\(start) is undecided\(seed): \(item.reason)" }
     if case .answer(let expected) = rule.subject {
       return "\(start) returns \(item.answer ?? "no answer")\(seed), but must return "
         + expected.value
     }
-    let actual = Self.text(item.actual ?? 0, in: rule.unit)
+    let hidden = isStrict ? Self.hiddenText(of: item) : nil
+    let actual = hidden ?? Self.text(item.actual ?? 0, in: rule.unit)
     let deciding = rule.hold == .everySeed ? seed : " (\(rule.hold.text))"
     return "\(start) is \(actual)\(deciding), but must be \(Self.words(for: rule.comparison)) "
       + Self.text(rule.limit, in: rule.unit)
@@ -74,8 +103,7 @@ struct VerdictText {
     case .invariant(let name): return "the number of violations of \(name)"
     case .answer(let expected): return expected.request
     case .metric(let metric, let statistic):
-      let labels = rule.filter.pairs.map { "\($0.name.rawValue)=\($0.value)" }
-      let filter = withLabels && !labels.isEmpty ? "{\(labels.joined(separator: ","))}" : ""
+      let filter = withLabels && rule.filter != .none ? text(of: rule.filter) : ""
       return metric.rawValue + filter + (statistic == .value ? "" : " \(statistic.rawValue)")
         + (rule.against.map { ", as a \($0.relation.rawValue)," } ?? "")
     }

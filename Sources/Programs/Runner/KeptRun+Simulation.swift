@@ -24,7 +24,7 @@ extension KeptRun<SeedResult> {
     var inputs = plan
     // Reports take these from the scenario and not from the run.
     (inputs.name, inputs.title, inputs.question, inputs.seed) = ("", "", "", 0)
-    (inputs.published, inputs.rules) = (nil, [])
+    (inputs.published, inputs.rules, inputs.hasStrictLimits) = (nil, [], false)
     let windows = [nil, Metric.syncLag].map { metric in
       plan.recordedWindows(of: metric).map { "\($0.from)-\($0.to)" }.joined(separator: " ")
     }

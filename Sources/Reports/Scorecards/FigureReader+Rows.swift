@@ -84,6 +84,8 @@ extension FigureReader {
       card[.requestsFailed] = failedShare(.apiFailed, of: .apiCommands, in: nil, without: lost)
       return
     }
+    let failedEarly = failedShare(.operationsFailed, of: .operationsOffered, in: .normal)
+    card.failedBeforeFault = failedEarly?.value ?? 0
     // The counts of requests include the calls, which have rows of their own.
     card[.requestsFailed] = worstRegion(of: .operationsOffered) { filter in
       computed(.operationsFailed, filter) { run in

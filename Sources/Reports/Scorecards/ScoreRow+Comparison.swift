@@ -1,8 +1,13 @@
+import FedsimResults
+
 // The rule by which one figure is clearly worse than another. Comparisons, advice, sweeps and plans
 // all decide by it.
 extension ScoreRow {
   /// The most that the random phases of timers are assumed to add to a time, in nanoseconds.
   package static let longestChance: Int64 = 5_000_000_000
+  /// The probability of luck below which the seeds decide alone, as nine of nine do. It is small
+  /// because every row is tested in both directions.
+  private static let significance: Double = 0.0025
 
   /// Returns the difference from `value` that is too small to matter: a tenth, and at least 1 ms or
   /// 0.1 percentage points. Costs are exact, so for them it is 2%.
@@ -19,15 +24,50 @@ extension ScoreRow {
     return Int128(high) - Int128(low) > max(margin(at: low), spread)
   }
 
-  /// Returns whether `high` exceeds `low` by more than the margin, and by more than noise.
-  /// `isConfirmed` says that the caller repeats the comparison with other seeds.
+  /// Returns whether `high` is worse than `low` by more than luck. `startsAlike` is that of
+  /// `PairedSeeds.Pair` for each run. `isConfirmed` says that the caller repeats the comparison
+  /// with other seeds.
   package func isClearlyWorse(
-    figure high: ScoreFigure, than low: ScoreFigure, isConfirmed: Bool = false
+    figure high: ScoreFigure, than low: ScoreFigure, startsAlike: [Bool] = [],
+    isConfirmed: Bool = false
   ) -> Bool {
-    guard high.bound == nil || high.exceedsSamplingError(of: low) else { return false }
-    let chance = isConfirmed ? 0 : chance(in: low, beside: high)
-    let noise = max(leastDifference, Self.spread(from: low, to: high), chance)
-    return isClearlyWorse(high.bound, than: low.bound, spread: noise)
+    guard let lowValue = low.bound, let highValue = high.bound else {
+      return isClearlyWorse(high.bound, than: low.bound)
+    }
+    let seeds = pairedSeeds(of: high, against: low, startsAlike: startsAlike)
+    let isSignificant = seeds.chanceOfLuck <= Self.significance
+    guard isClearlyWorse(highValue, than: lowValue, spread: leastDifference),
+      high.exceedsSamplingError(of: low)
+    else {
+      // The worst seeds can tie although most others differ. A percentile pools all of them.
+      return isSignificant && high.plausible == nil && !isClearlyWorse(lowValue, than: highValue)
+    }
+    if isSignificant || seeds.count == 0 || seeds.isFarWorseInSome(least: leastNotable) {
+      return true
+    }
+    return seeds.isAlwaysWorse(byMoreThan: isConfirmed ? 0 : chance(in: low, beside: high))
+  }
+
+  /// Returns the values of two figures in each run that has both.
+  package func pairedSeeds(
+    of figure: ScoreFigure, against reference: ScoreFigure, startsAlike: [Bool] = []
+  ) -> PairedSeeds {
+    let pairs = zip(reference.bySeed, figure.bySeed).enumerated().compactMap {
+      run, values -> PairedSeeds.Pair? in
+      guard case (let reference?, let value?) = values else { return nil }
+      let isAlike = startsAlike.indices.contains(run) && startsAlike[run]
+      return PairedSeeds.Pair(reference: reference, value: value, startsAlike: isAlike)
+    }
+    return PairedSeeds(pairs) { max(margin(at: $0), leastDifference) }
+  }
+
+  /// The figure below which a multiple of it means nothing, such as a gap that is no downtime.
+  private var leastNotable: Int64 {
+    switch unit {
+    case .nanoseconds: measured == nil ? 1_000_000_000 : leastDifference
+    case .partsPerMillion: 5_000
+    case .count, .bytesPerSecond, .microdollars: 1
+    }
   }
 
   /// The least difference of a latency that users notice. That of a p99 is five times as large.
@@ -36,17 +76,7 @@ extension ScoreRow {
     return measured.quantity.leastHarm / (measured.isTail ? 2 : 10)
   }
 
-  /// Returns the difference that the variation between seeds can explain. Percentiles pool their
-  /// seeds, so only the variation towards each other counts for them.
-  private static func spread(from low: ScoreFigure, to high: ScoreFigure) -> Int64 {
-    guard high.plausible != nil, let lowValue = low.value, let highValue = high.value
-    else { return max(high.spread, low.spread) }
-    let rise = (low.bySeed.compactMap(\.self).max() ?? lowValue) &- lowValue
-    let fall = highValue &- (high.bySeed.compactMap(\.self).min() ?? highValue)
-    return rise &+ fall
-  }
-
-  /// Returns the difference that few seeds cannot tell from luck, although they agree. The figures
+  /// Returns the difference that too few seeds for a sign test cannot tell from luck. The figures
   /// of a failure depend on single elections and timers, which can double them. So does the usual
   /// latency of a design whose leader may just have been elected in a good place.
   private func chance(in low: ScoreFigure, beside high: ScoreFigure) -> Int64 {

@@ -25,6 +25,11 @@ package struct Scorecard: Sendable {
   /// The length of the runs, and the longest time in which one was disturbed, in nanoseconds.
   let duration: Int64
   let faultDuration: Int64
+  /// The share of requests that failed before the first fault in the worst region, in parts per
+  /// million. Their clients gave up, so the latencies of that time lack them.
+  package internal(set) var failedBeforeFault: Int64 = 0
+  private let leaders: StartingLeaders
+  private let runCount: Int
 
   /// Reads the figures of the worst regions from `outcome`, or those of one `region`.
   package init(_ outcome: Outcome, region: String? = nil) {
@@ -33,6 +38,7 @@ package struct Scorecard: Sendable {
     faultDuration =
       outcome.runs.map { $0.disturbances.reduce(0) { $0 &+ $1.to &- $1.from } }.max() ?? 0
     periods = outcome.periods
+    (leaders, runCount) = (StartingLeaders(outcome), outcome.runs.count)
     let readers = reader.readers(of: periods)
     lostClusters = reader.lostClusters
     reader.readLatencies(readers, into: &self)
@@ -50,6 +56,12 @@ package struct Scorecard: Sendable {
   package static func downtime(in outcome: Outcome, of filter: Labels) -> ScoreFigure? {
     let loads = Labels(filter.pairs.filter { $0.name != .region })
     return FigureReader(outcome: outcome, region: filter[.region]).longest(.callDowntime, loads)
+  }
+
+  /// Returns for each run whether this design cannot owe an advantage over `other` to the place of
+  /// its leader.
+  package func startsLike(_ other: Scorecard) -> [Bool] {
+    (0..<runCount).map { leaders.startsLike(other.leaders, run: $0, otherRun: $0) }
   }
 
   /// The figure of `row`; nil if the scenario does not simulate it.

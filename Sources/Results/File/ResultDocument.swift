@@ -103,6 +103,7 @@ struct ResultDocument {
   private static var scenarioFields: [JSONField<Outcome>] {
     let load =
       "A canonical description of the load. Results are comparable if these strings are equal."
+    let demand = "The same without the clients' settings. Equal strings are comparable too."
     return [
       .stored("name", \.name, .string),
       .stored("title", \.title, .string),
@@ -111,6 +112,9 @@ struct ResultDocument {
       .stored("digest", \.scenarioDigest, .digest),
       .stored("document", \.document, .string.described("The scenario file as it was read.")),
       .stored("load", \.loadSignature, .string.described(load)),
+      .omittedIfNil("demand", \.demandSignature, .string.described(demand)),
+      .stored("strictLimits", \.hasStrictLimits, .boolean, .optional),
+      .stored("suppressWarnings", \.suppressedWarnings, .list(.string), .optional),
       .stored(
         "faultSignature", \.faultSignature,
         JSONCodec<String?>.nullable(.string).described("A canonical description of the faults."),

@@ -294,7 +294,25 @@ extension Judgement.Item: ResultFileObject {
       .stored("column", \.rule.column, .unsigned),
       .computed("unit", .string) { $0.rule.unit.rawValue },
     ]
-    return common + subjectFields + [.omittedIfNil("against", \.rule.against, .savedObject)]
+    let against: JSONField<Self> = .omittedIfNil("against", \.rule.against, .savedObject)
+    return common + subjectFields + [against, strictField]
+  }
+
+  /// The key "strict", which is derived from the runs and therefore not read.
+  private static var strictField: JSONField<Self> {
+    let actual = JSONCodec<Int64?>.nullable(.integer)
+      .described("Null if a failed request or a lost change decides the statistic.")
+    let fields: [JSONField<Judgement.StrictResult>] = [
+      .computed("verdict", .enumeration("verdict")) { $0.verdict },
+      .computed("actual", actual) { $0.figure.isUnbounded ? nil : $0.figure.value },
+      .computed("where", .labels) { $0.figure.place },
+      .computed("unansweredPpm", .amount) { $0.figure.unansweredShare },
+    ]
+    let codec = JSONCodec<Judgement.StrictResult>.object(fields).described(
+      "The figure that does not meet the limit under strictLimits, if the pooled one hides it.")
+    return .custom(
+      "strict", schema: codec.schema, .optional, encode: { $0.strict.map(codec.encode) },
+      decode: { _, _ in })
   }
 
   /// The keys of the rule's subject: "metric" and "stat", or "invariant", or "get".

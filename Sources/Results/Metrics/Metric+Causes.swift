@@ -7,6 +7,7 @@ extension Metric {
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
     .lagBy, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage, .clusterDown,
+    .loadDowntime, .unanswered, .inFlight,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -160,4 +161,19 @@ extension Metric {
     .scalar, "federation.clusterDown", "cluster down", .duration, .lower, [.cluster, .region],
     needs: [.federation], aggregation: .maximum,
     meaning: "Time from the loss of a cluster's quorum until it had a leader again.")
+  public static let loadDowntime: Metric = Metric(
+    .scalar, "client.loadDowntime", "downtime of one load", .duration, .lower,
+    [.cluster, .region, .load, .operation], needs: [.load], aggregation: .maximum,
+    meaning: "The client.unserved of one kind of request of one load. It is recorded only for a "
+      + "load that shares its region with another, whose successes can hide its downtime.")
+  public static let unanswered: Metric = Metric(
+    .scalar, "run.unanswered", "work without a latency", .count, .lower,
+    [.cluster, .region, .load, .operation, .from, .to, .kind], hasWindows: true,
+    meaning: "Number of requests that failed, and of copies that will never arrive. `kind` is the "
+      + "name of the latency or lag that they lack, and the other labels are those of that metric.")
+  public static let inFlight: Metric = Metric(
+    .distribution, "run.inFlight", "age of unfinished requests", .duration, .lower,
+    [.cluster, .region, .load, .operation, .kind], hasWindows: true,
+    meaning: "Age of each request that was still in flight when the run ended, labeled as in "
+      + "run.unanswered.")
 }

@@ -33,6 +33,10 @@ public struct Plan: Sendable {
   /// The steps of operators, in the file's order.
   public var steps: [StepPlan]
   public var rules: [ExpectRule]
+  /// Whether a limit must hold for every region and kind of request, with failures counted.
+  public var hasStrictLimits: Bool = false
+  /// The codes of the warnings that are not to be reported.
+  public var suppressedWarnings: [String] = []
   /// What the scenario is held against, if anything.
   @Indirect public var published: PublishedClaim?
   /// The warnings that reading the scenario gave.

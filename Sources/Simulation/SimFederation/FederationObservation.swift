@@ -23,6 +23,8 @@ public struct RegionalFault: Hashable, Sendable {
 public enum FederationObservation: Sendable {
   case replicated(
     from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink)
+  /// A copy that is missing at the end of the run will never arrive.
+  case copyLost(from: Int, to: Int, acknowledgedAt: SimTime)
   /// Impact without a fault of its own is attributed to this fault from now on.
   case faultBegan(RegionalFault)
   /// An impact of this kind and duration; a nil fault stands for the latest one.

@@ -49,6 +49,7 @@ struct CallMetrics: Sendable {
     /// The counts by index in `Windows.all`. The latencies of the whole run are those by phase.
     var counts: [Counts]
     var latencies: ByRunPart<Histogram> = ByRunPart()
+    var unanswered: UnansweredWork = UnansweredWork()
   }
 
   private let windows: Windows
@@ -110,8 +111,10 @@ struct CallMetrics: Sendable {
       }
     }
     switch call.outcome {
-    case .pending: break
+    case .pending:
+      own.unanswered.recordInFlight(of: .callLatency, due: call.began, at: call.ended, in: windows)
     case .failed(let failure):
+      own.unanswered.recordFailure(of: .callLatency, due: call.began, in: windows)
       own.meter.record(began: call.began, failure: RootCause(failure))
       series?.recordFailure(due: call.began, in: own.region)
     case .answered:
@@ -154,6 +157,7 @@ struct CallMetrics: Sendable {
       if series != nil {
         records.addParts(.callLatency, labels, own.latencies)
         own.counts[0].latency.merge(own.latencies.whole)
+        own.unanswered.addMetrics(labels, to: &records)
       }
       for (window, counts) in zip(windows.all, own.counts) {
         let sorted = counts.failures.ordered {

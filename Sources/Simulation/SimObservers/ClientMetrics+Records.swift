@@ -49,6 +49,18 @@ extension ClientMetrics {
         }
       }
     }
+    for (tally, load) in zip(loads, plan.loads) {
+      let labels = plan.labels(cluster: tally.cluster, region: tally.region)
+        .adding(.load, load.name)
+      tally.unanswered.addMetrics(labels, to: &records)
+      for (kind, meter) in tally.outages?.kinds ?? [] {
+        let own = labels.adding(.operation, kind.rawValue)
+        records.add(own, [.loadDowntime: meter.downtime.nanoseconds])
+        records.addDowntime(.loadDowntime, own, meter.gaps)
+        guard meter.unrecovered > .zero else { continue }
+        records.markCutShort(.loadDowntime, own, age: meter.unrecovered)
+      }
+    }
     // Without any disturbance, the longest gap between successes is ordinary latency.
     let isUndisturbed =
       leaderTrouble.isEmpty && phases.disturbances.isEmpty

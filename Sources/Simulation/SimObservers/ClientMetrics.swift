@@ -56,6 +56,9 @@ struct ClientMetrics: Sendable {
     /// stay empty, because they are the sum over the phases.
     var windowLatencies: [[Histogram]]
     var parts: ByRunPart<PhaseMeasurements> = ByRunPart(PhaseMeasurements())
+    var unanswered: UnansweredWork = UnansweredWork()
+    /// The outages of this load alone; nil if it is the only one of its region.
+    var outages: RegionOutages?
   }
 
   static let latencyMetrics: [Metric] = [
@@ -113,6 +116,14 @@ struct ClientMetrics: Sendable {
     measuredFrom = start
     let regions = plan.regions.map { _ in RegionOutages(from: start) }
     outages = IndexedTable(repeating: regions, count: plan.groups.count)
+    let written = loads.indices.filter {
+      plan.isMeasuredAtEtcd(plan.loads[$0]) && plan.loads[$0].apiServerZone == nil
+    }
+    var loadCounts = plan.regions.map { _ in 0 }
+    for load in written { loadCounts[loads[load].region] += 1 }
+    for load in written where loadCounts[loads[load].region] > 1 {
+      loads[load].outages = RegionOutages(from: start)
+    }
   }
 
   /// Changes the counts of `load` in every window that contains `time`.
@@ -132,6 +143,7 @@ struct ClientMetrics: Sendable {
     outages[loads[load].cluster][region].updatePooled(kind, change)
     guard let own = RegionOutages.meterIndex(of: kind) else { return }
     change(&outages[loads[load].target][region].meters[own])
+    loads[load].outages?.update(meter: own, change)
   }
 
   /// Returns the part of the run for a sample that is taken at `time`, or that began then.
@@ -184,8 +196,11 @@ struct ClientMetrics: Sendable {
     }
     guard operation.isMeasured else { return }
     let part = countOutcome(id, operation, latency: latency, succeeded: succeeded)
-    guard succeeded else { return }
     let (metric, attribution) = operation.kind.metrics
+    guard succeeded else {
+      return loads[load].unanswered.recordFailure(
+        of: Self.latencyMetrics[metric], due: operation.intended, in: windows)
+    }
     loads[load].parts[part].latencies[metric].record(latency.nanoseconds)
     for window in 1..<windows.all.count where windows.contain(operation.intended, window) {
       loads[load].windowLatencies[window][metric].record(latency.nanoseconds)
@@ -276,6 +291,7 @@ struct ClientMetrics: Sendable {
       for cluster in [loads[load].cluster, loads[load].target] {
         outages[cluster][region].endGaps(of: load, at: now)
       }
+      loads[load].outages?.endGaps(of: load, at: now)
       absences[region] = (total ?? .zero, since ?? now)
     } else if let since {
       absences[region] = ((total ?? .zero) + max(.zero, now - max(since, measuredFrom)), nil)
@@ -291,6 +307,7 @@ struct ClientMetrics: Sendable {
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {
         var operation = context.operations[id]
         guard operation.isMeasured else { continue }
+        recordUnfinished(operation, at: end)
         let hasFailed =
           operation.kind == .call ? operation.failure != nil : end - operation.intended >= threshold
         if hasFailed {
@@ -307,9 +324,22 @@ struct ClientMetrics: Sendable {
     phases.finish(at: end)
     for load in loads.indices {
       setLost(false, load, at: end)
+      loads[load].outages?.finish(at: end)
       for cluster in [loads[load].cluster, loads[load].target] {
         outages[cluster][loads[load].region].finish(at: end)
       }
+    }
+  }
+}
+
+extension ClientMetrics {
+  /// Records an operation that has no latency, because the run has ended first.
+  private mutating func recordUnfinished(_ operation: Operation, at end: SimTime) {
+    let (latency, due) = (Self.latencyMetrics[operation.kind.metrics.latency], operation.intended)
+    if operation.kind == .call, operation.failure != nil {
+      loads[operation.load].unanswered.recordFailure(of: latency, due: due, in: windows)
+    } else {
+      loads[operation.load].unanswered.recordInFlight(of: latency, due: due, at: end, in: windows)
     }
   }
 }

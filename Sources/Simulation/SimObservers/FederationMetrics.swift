@@ -14,6 +14,8 @@ struct FederationMetrics: Sendable {
   /// of the whole run stays empty, because it is the sum over the phases.
   private var lag: [[Histogram]]
   private var lagByPeriod: [LagByPeriod]
+  /// The copies that will never arrive, by the same index of a pair of regions. Never iterated.
+  private var lostCopies: [Int: UnansweredWork] = [:]
   var outages: ClusterOutages = ClusterOutages()
   /// The period of the change that was recorded last.
   private var periodOfLastChange: Int?
@@ -52,6 +54,9 @@ struct FederationMetrics: Sendable {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
       longestLag.record(duration, to: to, madeAt: acknowledged)
+    case .copyLost(let from, let to, let acknowledged):
+      lostCopies[from * regionCount + to, default: UnansweredWork()]
+        .recordFailure(of: .syncLag, due: acknowledged, in: windows)
     case .faultBegan(let fault) where fault != latestFault:
       latestFault = fault
       record(.struck, at: fault.at)
@@ -104,6 +109,7 @@ struct FederationMetrics: Sendable {
     for pair in lagByPeriod.indices {
       let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
       lagByPeriod[pair].addMetrics(plan.labels(from: from, to: to), to: &records)
+      lostCopies[pair]?.addMetrics(plan.labels(from: from, to: to), to: &records)
       for (window, pairs) in zip(windows.all, lag).dropFirst() {
         records.add(.syncLag, plan.labels(from: from, to: to), pairs[pair], window: window)
       }

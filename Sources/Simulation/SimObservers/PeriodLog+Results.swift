@@ -17,7 +17,9 @@ extension PeriodLog {
       result.attributions = [RunPhase.fault, .after].flatMap {
         attributor.attributions(in: $0, of: index)
       }
-      result.downtimes = records.downtimes.compactMap { outages(of: $0, in: index) }
+      // Only limits read the downtime of single loads.
+      let reported = records.downtimes.filter { $0.metric != .loadDowntime }
+      result.downtimes = reported.compactMap { outages(of: $0, in: index) }
       result.foreignSettings = plan.settings(foreignTo: period).map(\.rawValue)
       return result
     }

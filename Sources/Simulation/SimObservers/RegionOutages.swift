@@ -50,6 +50,10 @@ struct RegionOutages: Sendable {
     change(&meters[2])
   }
 
+  @inline(__always) mutating func update(meter index: Int, _ change: (inout OutageMeter) -> Void) {
+    change(&meters[index])
+  }
+
   /// Ends the gaps in which the clients of `load` wait, because those clients are lost.
   mutating func endGaps(of load: LoadIndex, at time: SimTime) {
     for i in meters.indices where meters[i].newest?.load == load { meters[i].endGap(at: time) }

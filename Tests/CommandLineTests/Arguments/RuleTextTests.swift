@@ -133,20 +133,16 @@ final class RuleTextTests: XCTestCase {
     for (text, base, other, holds, line) in table {
       let rule = try FailOnRule.read(text)
       let metric = rule.reference.metric
-      let found = rule.judge(
-        .made("b", metric: metric, values: [other]),
+      let found = FailOnFinding(
+        rule, of: .made("b", metric: metric, values: [other]),
         against: .made("a", metric: metric, values: [base]))
-      if case .holds = found {
-        XCTAssertTrue(holds, "line \(line)")
-      } else {
-        XCTAssertFalse(holds, "line \(line)")
-      }
+      XCTAssertEqual(found.exitCode, holds ? .expectationFailed : .done, "line \(line)")
     }
 
     do {
       let rule = try FailOnRule.read("outage worse 5%")
       let outcome = Outcome.made("a", metric: .elections, values: [1])
-      XCTAssertEqual(rule.judge(outcome, against: outcome), .noData)
+      XCTAssertEqual(FailOnFinding(rule, of: outcome, against: outcome).exitCode, .undecided)
     }
   }
 }

@@ -93,6 +93,9 @@ final class DocumentedCommandTests: XCTestCase {
         if ["README.md", "Sources/Documentation/tutorial.md"].contains(source) {
           XCTAssertFalse(output.contains("warning:"), "\(source): `\(command)` warns\n\(output)")
         }
+        if source.contains("tutorial") {
+          XCTAssertFalse(output.contains("[W216]"), "\(source): `\(command)` warns\n\(output)")
+        }
         guard let quoted = example.output else { continue }
         let current = Quotation(quoted).text(following: output)
         guard Pinned.isUpdating else {

@@ -54,6 +54,19 @@ struct KubectlUser: Sendable {
 
   var connections: [APIMessage.Connection] { sessions.compactMap(\.client.connection) }
 
+  /// The reports of the commands that are still in progress.
+  var unfinishedCommands: [ClusterReport] {
+    sessions.filter { $0.submission == nil }.map { unansweredCalls(of: $0, hasFailed: false) }
+  }
+
+  private func unansweredCalls(of session: Session, hasFailed: Bool) -> ClusterReport {
+    // `done` includes a call that has failed.
+    let answered = hasFailed ? max(0, session.done - 1) : session.done
+    return .callsUnanswered(
+      user: process.index, Array(session.actions[answered...]),
+      isApply: session.actions == UserScript.apply, began: session.began, hasFailed: hasFailed)
+  }
+
   /// Starts a command that sends `request`.
   mutating func submit(_ request: APIRequest, _ context: inout ClusterContext) {
     begin([], submission: request, &context)
@@ -157,6 +170,7 @@ struct KubectlUser: Sendable {
       .commandEnded(
         user: process.index, isApply: session.actions == UserScript.apply, began: session.began,
         failure: status.isAnswer ? nil : failure))
+    if !status.isAnswer { context.report(unansweredCalls(of: session, hasFailed: true)) }
     if case .pause(let range) = script.pace {
       nextCommand = context.now + draws.duration(in: range)
     }

@@ -39,6 +39,9 @@ public enum ClusterReport: Sendable {
   case createObserved(server: Int, ObjectID)
   case callEnded(user: Int, UserAction, began: SimTime, APIResponse)
   case commandEnded(user: Int, isApply: Bool, began: SimTime, failure: CommandFailureKind?)
+  /// These calls of a command have no answer, because it has failed or the run has ended.
+  case callsUnanswered(
+    user: Int, [UserAction], isApply: Bool, began: SimTime, hasFailed: Bool)
 
   /// A server has answered 429, for lack of seats or because its watch cache is not filled.
   case callRejected(lacksSeats: Bool)

@@ -203,6 +203,9 @@ public struct KubernetesCluster: Sendable {
     run(ProcessID(.server, server))
   }
 
+  /// The reports of the users' commands that are in progress, for the end of a run.
+  public var unfinishedCommands: [ClusterReport] { users.flatMap(\.unfinishedCommands) }
+
   /// Begins a change of a Deployment as the first user. Reports refer to it by `number`.
   public mutating func begin(_ change: DeploymentChange, number: Int, at now: SimTime) {
     context.now = now

@@ -51,7 +51,7 @@ struct CompareOptions: Sendable {
   static let failOn = ValueOption<FailOnRule>(
     "--fail-on <rule>",
     "Exit with code 1 if a metric is worse than the baseline by more than a percentage, such as "
-      + "'write.p99 worse 5%'. It judges the median of the seeds' changes. (repeatable)",
+      + "'write.p99 worse 5%'. It compares the seeds in pairs. (repeatable)",
     read: FailOnRule.read)
   static let allowMismatch = Flag(
     "--allow-mismatch", "Compare scenarios even if their loads or durations differ.")

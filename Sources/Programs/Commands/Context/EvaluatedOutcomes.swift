@@ -20,3 +20,18 @@ package struct EvaluatedOutcomes: Sendable {
     format.text(outcomes, judgements, baselineChecks: baselineChecks)
   }
 }
+
+extension CommandContext {
+  /// Warns of each limit of `outcomes` that is met only without `strictLimits`.
+  func warnOfLenientPasses(_ outcomes: [Outcome], _ judgements: [Judgement]) {
+    for (outcome, judgement) in zip(outcomes, judgements) {
+      for (line, warning) in judgement.lenientPasses(of: outcome) {
+        warn(warning, about: outcome.name + (line > 0 ? ", line \(line)" : ""))
+      }
+    }
+  }
+
+  func warn(_ warning: ScenarioWarning, about subject: String? = nil) {
+    warn("\(subject.map { $0 + ": " } ?? "")\(warning.text) [\(warning.code)]")
+  }
+}

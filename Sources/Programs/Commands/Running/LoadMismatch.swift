@@ -8,7 +8,7 @@ enum LoadMismatch {
   /// Returns what each outcome has of its own against the first; empty when all are alike.
   static func sentences(_ outcomes: [Outcome]) -> [String] {
     guard let base = outcomes.first else { return [] }
-    return outcomes.dropFirst().filter { $0.loadSignature != base.loadSignature }.flatMap { other in
+    return outcomes.dropFirst().filter { !$0.hasSameDemand(as: base) }.flatMap { other in
       let (mine, theirs) = (lines(of: base), lines(of: other))
       return own(mine, against: theirs, name: base.name)
         + own(theirs, against: mine, name: other.name)
@@ -16,7 +16,7 @@ enum LoadMismatch {
   }
 
   private static func lines(of outcome: Outcome) -> [String] {
-    outcome.loadSignature.split(separator: "\n").map(String.init)
+    (outcome.demandSignature ?? outcome.loadSignature).split(separator: "\n").map(String.init)
   }
 
   /// Lines of one side that the other lacks, a line that stands twice counting twice.

@@ -62,15 +62,23 @@ struct LimitSearch: Sendable {
     }
   }
 
+  /// Returns whether the expectation is met at `value` with every seed that was simulated there.
+  func holds(at value: Int64) -> Bool {
+    let known = seeds.compactMap { results[$0]?[value] }
+    return !known.isEmpty && !known.contains(false)
+  }
+
   /// Describes the limit that holds for every seed, such as "holds up to rtt=85ms (the limit is
   /// 85ms to 90ms, depending on the seed)". Returns an empty string if there are no results.
-  func limitDescription(ofSetting path: String) -> String {
+  /// `hasExceptions` says that the design fails somewhere although the expectation is met.
+  func limitDescription(ofSetting path: String, hasExceptions: Bool = false) -> String {
     let limits = seeds.compactMap(limit)
     guard let first = limits.first else { return "" }
     let ends = "\(path)=\(range.text(range.first)) to \(range.text(range.last))"
     let isRising = limits.contains { if case .from = $0 { true } else { false } }
     let isFalling = limits.contains { if case .upTo = $0 { true } else { false } }
     if !isRising, !isFalling, Set(limits).count == 1 {
+      if hasExceptions { return "is met from \(ends)" }
       return "holds \(first == .everywhere ? "everywhere" : "nowhere") from \(ends)"
     }
     guard isRising != isFalling, !limits.contains(.nowhere) else {

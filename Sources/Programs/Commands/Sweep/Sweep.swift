@@ -3,6 +3,7 @@ import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
+import FedsimText
 
 /// Runs a sweep: first a grid of values, and then the values that narrow down where an expectation
 /// stops being met.
@@ -130,15 +131,35 @@ struct Sweep {
       guard let rule = designs[search.design].rule, let path = searched?.setting.path else {
         continue
       }
-      let text = search.limit.limitDescription(ofSetting: path)
-      if !text.isEmpty {
-        report.answer.append("\(prefix(search.design, search.other))\(rule) \(text).")
-      }
+      let exception = exception(to: search, among: report.points)
+      let text = search.limit.limitDescription(ofSetting: path, hasExceptions: exception != nil)
+      guard !text.isEmpty else { continue }
+      report.answer.append(
+        "\(prefix(search.design, search.other))\(rule) \(text)\(exception ?? "").")
     }
     for note in searches.flatMap(\.notes) where !report.answer.contains(note) {
       report.answer.append(note)
     }
     return report
+  }
+
+  /// Returns the clause on the points of `search` at which its rule is met although the design
+  /// fails; nil if there are none. It warns if `strictLimits` would move the limit.
+  private func exception(to search: BisectionSearch, among points: [SweepPoint]) -> String? {
+    guard let (index, setting) = searched else { return nil }
+    let met = points.filter { point in
+      point.design == search.design
+        && point.values == pointValues(searched: point.values[index], other: search.other)
+        && setting.requestedRange.value(of: point.values[index]).map(search.limit.holds) == true
+    }
+    let failing = met.map { (point: $0, failure: $0.failure) }.filter { !$0.failure.isEmpty }
+    guard let (first, failure) = failing.first else { return nil }
+    let lenient = failing.lazy.flatMap { point, _ in
+      Judgement(point.outcome).lenientPasses(of: point.outcome).map { (point.outcome.name, $1) }
+    }
+    if let (name, warning) = lenient.first { context.warn(warning, about: name) }
+    let others = failing.count > 1 ? " and at \(counted(failing.count - 1, "other point"))" : ""
+    return ", but the design fails at \(setting.path)=\(first.values[index]) (\(failure))\(others)"
   }
 
   private func point(of variant: SweepPlanBuilder.Variant, _ results: [SeedResult]) -> SweepPoint {

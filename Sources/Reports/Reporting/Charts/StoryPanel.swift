@@ -187,7 +187,7 @@ struct StoryPanel {
   private var curvesOfClusters: [Curve]? {
     let (run, outcome) = (runs[0], designs[0].outcome)
     guard designs.count == 1, outcome.labelValues(.cluster, of: .unserved).count > 1,
-      !outcome.hasFederation, !run.downtimes.isEmpty,
+      !outcome.hasFederation, run.downtimes.contains(where: { $0.metric != .loadDowntime }),
       designs[0].card[.apiDowntime]?.metric == run.requestDowntime, let full = run.fullShare()
     else { return nil }
     let records = run.wholeRunRecords(run.requestDowntime)

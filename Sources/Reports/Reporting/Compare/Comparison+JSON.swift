@@ -12,6 +12,9 @@ extension Comparison {
     let summary = ReportSummary(
       outcomes, judgements, price: options.pricePerGigabyte, prices: options.prices)
     let (verdict, winners) = (summary.verdict(), summary.headline.ranking.winners)
+    let judged = outcomes.enumerated().map { index, outcome in
+      judgements.indices ~= index ? outcome.withWarnings(of: judgements[index]) : outcome
+    }
     let document: JSONNode = [
       "format": .string(Self.format),
       "answer": .strings(verdict.sentences + verdict.causes),
@@ -20,7 +23,7 @@ extension Comparison {
       "interrupted": .bool(summary.interruption != nil),
       "tool": ResultFile.tool,
       "pairedSeeds": .numbers(outcomes.pairedSeeds),
-      "outcomes": .array(outcomes.enumerated().map(encodeOutcome)),
+      "outcomes": .array(judged.enumerated().map(encodeOutcome)),
       "scorecards": .array(summary.table.cards.map(Scorecard.codec.encode)),
       "rows": .array(rows.map(encodeRow)),
       "expect": .array(

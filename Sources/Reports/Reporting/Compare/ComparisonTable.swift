@@ -31,7 +31,7 @@ struct ComparisonTable {
   func lines() -> [Line] {
     guard !rows.isEmpty else { return [Line("No metric has data.")] }
     var lines = (outcomes.descriptions + [seeds]).flatMap { frame.wrapped($0) }
-    if outcomes.common(\.loadSignature) == nil {
+    if !outcomes.haveSameDemand {
       lines += frame.wrapped(
         "Warning: the scenarios differ in load or duration, so their ratios can mislead.", .bad)
     }

@@ -2,6 +2,9 @@ import FedsimJSON
 import FedsimResults
 
 extension [Outcome] {
+  /// Whether the clients of all scenarios ask for the same, whatever their settings.
+  var haveSameDemand: Bool { allSatisfy { $0.hasSameDemand(as: self[0]) } }
+
   /// Whether the scenarios ask for the same faults, whatever those hit in each design. They do if
   /// they write them alike, or if they resolve to the same.
   var haveSameFaults: Bool {

@@ -6,8 +6,11 @@ public struct BaselineCheck: Sendable {
   let passes: Bool?
   /// The change from the baseline in words, or the reason why it is unknown.
   let detail: String
+  /// Whether a pass is doubtful, or leaves something out.
+  let hasWarning: Bool
 
-  public init(name: String, passes: Bool?, detail: String) {
+  public init(name: String, passes: Bool?, detail: String, hasWarning: Bool = false) {
+    self.hasWarning = hasWarning
     (self.name, self.passes, self.detail) = (name, passes, detail)
   }
 }

@@ -15,7 +15,7 @@ enum JUnitReport {
     _ outcomes: [Outcome], _ judgements: [Judgement], baselineChecks: [BaselineCheck],
     interruption: String?
   ) -> String {
-    var suites = zip(outcomes, judgements).map { ($0.name, testCases($1)) }
+    var suites = zip(outcomes, judgements).map { ($0.name, testCases($1, of: $0)) }
     if !baselineChecks.isEmpty { suites.append(("fail-on", baselineChecks.map(testCase(for:)))) }
     if let interruption {
       suites.append(
@@ -53,11 +53,13 @@ enum JUnitReport {
     guard let passes = check.passes else {
       return TestCase(name: check.name, element: "error", text: check.detail)
     }
-    return TestCase(name: check.name, element: passes ? nil : "failure", text: check.detail)
+    guard passes else { return TestCase(name: check.name, element: "failure", text: check.detail) }
+    let element = check.hasWarning ? "system-out" : nil
+    return TestCase(name: check.name, element: element, text: "warning: " + check.detail)
   }
 
   /// Returns one test case for the safety invariants, and one for each expectation.
-  private static func testCases(_ judgement: Judgement) -> [TestCase] {
+  private static func testCases(_ judgement: Judgement, of outcome: Outcome) -> [TestCase] {
     let violations = judgement.violations.map {
       "seed \($0.seed), \(decimal($0.violation.time, per: 1_000_000_000)) s: "
         + "\($0.violation.invariant): \($0.violation.text)"
@@ -70,13 +72,16 @@ enum JUnitReport {
         let (limit, actual, seeds) = item.figureTexts(.auto)
         let link = item.rule.answer == nil ? " " : " returns "
         var testCase = TestCase(name: item.rule.subjectText + link + limit)
+        let hidden = item.hiddenText(in: outcome)
         switch item.verdict {
-        case .met: break
+        case .met:
+          guard let hidden else { break }
+          (testCase.element, testCase.text) = ("system-out", "warning: met, but \(hidden)")
         case .failed:
           testCase.element = item.isError ? "failure" : "system-out"
+          let figure = (outcome.hasStrictLimits ? hidden : nil) ?? "the actual value is \(actual)"
           testCase.text =
-            "\(item.isError ? "" : "warning: ")the actual value is \(actual), and \(seeds) "
-            + "seeds meet the limit"
+            "\(item.isError ? "" : "warning: ")\(figure), and \(seeds) seeds meet the limit"
           if let worst = item.worstSeed { testCase.text += "; seed \(worst) is worst" }
         case .undecided:
           (testCase.element, testCase.text) = (item.isError ? "error" : "system-out", item.reason)

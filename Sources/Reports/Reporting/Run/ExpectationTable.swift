@@ -31,7 +31,7 @@ struct ExpectationTable {
       "These expectations come from the scenario file or from `--expect`. They check that the "
       + "simulation behaves as the scenario's author predicted, which may include downtime, so "
       + "meeting them does not mean that the result is good."
-    return [.only(.html, [.paragraph(note)]), .table(table), .lines(failureLines)]
+    return [.only(.html, [.paragraph(note)]), .table(table), .lines(failureLines + lenientLines)]
   }
 
   /// One expectation on a first screen, or the two limits of a range.
@@ -75,10 +75,11 @@ struct ExpectationTable {
         texts.actual = metric == .rolloutTime ? "unfinished" : texts.actual + ", ongoing"
       }
     }
+    let hidden = item.isLenientPass ? item.hiddenText(in: outcomes[0], isBrief: true) : nil
     return Row(
       label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)), actual: texts.actual,
-      limit: texts.limit, verdict: item.verdictText.short, style: item.style,
-      wholeRunMetric: wholeRunMetric)
+      limit: texts.limit, verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
+      style: item.style, wholeRunMetric: wholeRunMetric)
   }
 
   /// Returns the name of the row of `card` that measures the same, or else that of `metric`.
@@ -93,10 +94,21 @@ struct ExpectationTable {
     let measured = outcomes[0].value(metric, .value, filter: filter).present.max() ?? 0
     let isLonger = measured > card[downtime]?.value ?? 0
     if metric == .unserved, isLonger { return "time without an answer" }
-    if metric == .unserved, filter[.operation] == nil, isPartial {
+    if metric == .unserved, filter[.operation] == nil, isPartial, !outcomes[0].hasStrictLimits {
       return "downtime of all requests"
     }
     return String(downtime.title.prefix { $0 != "," })
+  }
+
+  /// For each expectation that is met only without `strictLimits`, what it leaves out.
+  var lenientLines: [Line] {
+    zip(outcomes.indices, judgements).flatMap { index, judgement in
+      judgement.items.filter(\.isLenientPass).flatMap { item in
+        frame.wrapped(
+          "ok \(item.rule.subjectText)\(outcomes.titleSuffix(index)): met, but "
+            + (item.hiddenText(in: outcomes[index]) ?? ""))
+      }
+    }
   }
 
   /// For each expectation that is not met, its value and where it is declared.
@@ -111,6 +123,11 @@ struct ExpectationTable {
         let link = item.rule.answer == nil ? "is not" : "instead of"
         var result =
           item.verdict == .failed ? "\(texts.actual) \(link) \(texts.limit)" : item.reason
+        if outcomes[index].hasStrictLimits, let hidden = item.hiddenText(in: outcomes[index]) {
+          result =
+            item.verdict == .failed
+            ? "\(hidden), and the limit is \(texts.limit)" : "\(hidden); \(result)"
+        }
         if item.verdict == .failed, case .metric(.rolloutTime, _) = item.rule.subject,
           outcomes[index].isOngoing(.rolloutTime, item.rule.filter)
         {
@@ -150,10 +167,11 @@ extension Judgement.Item {
       return ("none", counted(actual ?? 0, "violation"), seeds)
     }
     let sign = rule.comparison.sign
+    let missing = verdict == .failed && strict?.figure.isUnbounded == true ? "no answer" : "-"
     if rule.isRatio {
       func text(_ ratio: Int64) -> String { RatioText.text(Double(ratio) / 1_000_000) }
       let measured = verdict == .notJudged ? nil : actual.map(text)
-      return ("\(sign) \(text(rule.limit))", measured ?? "-", seeds)
+      return ("\(sign) \(text(rule.limit))", measured ?? missing, seeds)
     }
     let quantity = statistic == .count ? Quantity.count : Quantity(metric.entry.unit)
     let scale = quantity.scale(for: [rule.limit], unit: unit)
@@ -164,7 +182,8 @@ extension Judgement.Item {
       return fitsScale ? scale.text(value) : quantity.text(value, unit: unit)
     }
     let isNone = isRounded && rule.limit == 0 && rule.comparison == .atMost
-    return (isNone ? "none" : "\(sign) \(scale.shortText(rule.limit))", measured ?? "-", seeds)
+    let limit = isNone ? "none" : "\(sign) \(scale.shortText(rule.limit))"
+    return (limit, measured ?? missing, seeds)
   }
 }
 

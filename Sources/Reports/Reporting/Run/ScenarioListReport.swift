@@ -108,7 +108,9 @@ package struct ScenarioListReport: Exportable {
       return
         "\(failed.count) of \(finished.count) scenarios do not meet their expectations: \(names)."
     }
-    let warned = finished.filter { $1.metCount < $1.judgedCount }.map(\.0.name)
+    let warned = finished.filter { outcome, judgement in
+      judgement.metCount < judgement.judgedCount || !judgement.lenientPasses(of: outcome).isEmpty
+    }.map(\.0.name)
     return "All \(finished.count) scenarios meet their expectations."
       + (warned.isEmpty ? "" : " These have warnings: \(warned.joined(separator: ", ")).")
   }

@@ -46,8 +46,9 @@ package struct ScenarioReport: Exportable {
     let extra: JSONNode =
       ["scorecard": Scorecard.codec.encode(summary.table.cards[0])] + summary.encoded
       + (advice.map { ["advice": $0.json] } ?? [:])
+    let saved = outcome.withWarnings(of: Judgement(outcome))
     return String(
-      decoding: ResultFile.encode(outcome, exitCode: exitCode, adding: extra), as: UTF8.self)
+      decoding: ResultFile.encode(saved, exitCode: exitCode, adding: extra), as: UTF8.self)
   }
 
   /// Returns the result file of a single scenario, or the document of a comparison.

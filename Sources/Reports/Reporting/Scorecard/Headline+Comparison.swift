@@ -24,10 +24,29 @@ extension Headline {
     }
     requireWorstHarm(in: &found)
     found += table.weightyDifferences.prefix(3).map { finding($0, table.worst(in: $0)) }
-    return found.reduce(into: []) { kept, next in
+    var distinct: [VerdictLine] = found.reduce(into: []) { kept, next in
       let known = kept.filter { $0.row == next.row }.flatMap(\.designs)
       if !known.contains(next.designs[0]) || next.need == .requiredWithCause { kept.append(next) }
     }
+    if let tally = seedsOfLead { distinct.insert(tally, at: 1) }
+    return distinct
+  }
+
+  /// The sentence on the seeds in which the winner leads, if those are not most of them.
+  private var seedsOfLead: VerdictLine? {
+    guard let lead = ranking.leads.first, let own = table.cards[lead.loser][lead.row],
+      let best = table.cards[ranking.winners[0]][lead.row], own.bound != nil
+    else { return nil }
+    let seeds = lead.row.pairedSeeds(of: own, against: best)
+    let isWorstSeedTied = !lead.row.isClearlyWorse(own.bound, than: best.bound)
+    guard seeds.worseCount > 0, seeds.worseCount * 4 <= seeds.count * 3 || isWorstSeedTied,
+      table.best(in: lead.row).contains(ranking.winners[0])
+    else { return nil }
+    var line = VerdictLine(
+      "its \(lead.row.subject) is worse in \(seeds.worseCount) of \(seeds.count) seeds, and better "
+        + "in \(seeds.betterCount == 0 ? "none" : String(seeds.betterCount))")
+    (line.designs, line.need, line.isBeyondRows) = ([lead.loser], .required, true)
+    return line
   }
 
   /// Makes sure that a short verdict has the worst harm and its cause, even if all designs share

@@ -53,9 +53,10 @@ extension ScorecardTable {
     let card = cards[design]
     guard let stated = card.stated(row)?.value, stated > 0 else { return nil }
     let severityPerNanosecond = card.severity(of: row) / Double(stated)
+    let startsAlike = cards[rival].startsLike(card)
     let losses = pairs(of: design, and: rival, in: row).compactMap { own, best -> LocalLoss? in
       guard let high = own.value, let low = best.value, own.metric == best.metric,
-        row.isClearlyWorse(figure: own, than: best)
+        row.isClearlyWorse(figure: own, than: best, startsAlike: startsAlike)
       else { return nil }
       let gap = Double(high &- low) * severityPerNanosecond
       let severity = row.isNormal ? min(gap, Self.largestHarmlessGap) : gap

@@ -47,7 +47,8 @@ struct Ranking {
       if ahead.isEmpty, !best.isEmpty {
         prices.append(row)
       } else if !ahead.isEmpty, ahead != remaining {
-        leads.append(Lead(row: row, loser: table.worst(in: row, among: remaining)))
+        let behind = remaining.filter { !ahead.contains($0) }
+        leads.append(Lead(row: row, loser: table.worst(in: row, among: behind)))
         remaining = ahead
       }
     }

@@ -28,14 +28,21 @@ extension ScorecardTable {
       figures.filter({ $0.figure.value != nil }).map(\.figure.metric).distinct.count <= 1
     else { return [] }
     let answered = figures.filter { !(row.isOfDisturbedPeriod && $0.figure.isUnanswered) }
-    let ranked = answered.filter { !fails(theWorkOf: row, $0.index) }.sorted {
+    var ranked = answered.filter { !fails(theWorkOf: row, $0.index) }.sorted {
       ($0.figure.bound ?? .max, $0.index) < ($1.figure.bound ?? .max, $1.index)
     }
-    // A design counts as best only if all designs with a lower figure do, whatever its own spread.
-    let best = ranked.prefix {
-      !row.isClearlyWorse(figure: $0.figure, than: ranked[0].figure)
-        || !measures(row, of: $0.index, alsoIn: ranked[0].index)
+    func loses(_ one: Int, to other: Int) -> Bool {
+      let (own, rival) = (ranked[one], ranked[other])
+      let startsAlike = cards[rival.index].startsLike(cards[own.index])
+      return row.isClearlyWorse(figure: own.figure, than: rival.figure, startsAlike: startsAlike)
+        && measures(row, of: own.index, alsoIn: rival.index)
     }
+    // The other seeds can decide between designs whose worst seeds tie.
+    if let leader = ranked.indices.dropFirst().first(where: { loses(0, to: $0) }) {
+      ranked.insert(ranked.remove(at: leader), at: 0)
+    }
+    // A design counts as best only if all designs with a lower figure do.
+    let best = ranked.indices.prefix { !loses($0, to: 0) }.map { ranked[$0] }
     return best.count < ranked.count ? best.map(\.index).sorted() : []
   }
 
@@ -71,11 +78,15 @@ extension ScorecardTable {
       return isClearlyWorse(in: .deployBlocked, atLeast: 60_000_000_000)
     case .cost where !isCostOfTraffic: return false
     case _ where row.isOfDisturbedPeriod: break
-    // The rows of normal operation end at a fault.
-    default: guard row.isNormal, !isDisturbed else { return false }
+    default: guard row.isNormal else { return false }
     }
     // A p99 is already low if the slowest hundredth of the requests fails.
-    let share: Int64 = row.isOfDisturbedPeriod && row.measured?.isTail == true ? 5_000 : 50_000
+    let share: Int64 = row.measured?.isTail == true ? 5_000 : 50_000
+    // The rows of normal operation end at a fault.
+    if row.isNormal, isDisturbed {
+      let failed = own.failedBeforeFault
+      return failed >= share && cards.contains { $0.failedBeforeFault < failed / 2 }
+    }
     let failures: [ScoreRow] = [.callsFailed, .requestsFailed, .requestsFailedInFault]
     return failures.contains { isClearlyWorse(in: $0, atLeast: share) }
   }

@@ -184,10 +184,18 @@ extension ScorecardTable {
       }
       return card
     }
+    // A design in which every object has one writer overwrites no update.
+    if cards.contains(where: { $0[.lostUpdates] != nil }) {
+      for index in cards.indices where cards[index][.lostUpdates] == nil {
+        var none = ScoreFigure(value: 0, metric: .lostUpdates)
+        none.bySeed = outcomes[index].runs.map { _ in 0 }
+        cards[index][.lostUpdates] = none
+      }
+    }
     names = outcomes.count == 1 ? [BadgedName("")] : outcomes.pageNames
     provider = outcomes.flatMap(\.regions).commonProvider
     failureTitle = outcomes.contains(where: \.isDisturbed) ? "From the fault on" : "Failures"
-    let hasSameLoad = outcomes.common(\.loadSignature) != nil
+    let hasSameLoad = outcomes.haveSameDemand
     isComparable = (hasSameLoad, hasSameLoad && outcomes.haveSameFaults)
     isCostOfTraffic = !pricesMachines
     isDisturbed = outcomes.contains(where: \.isDisturbed)

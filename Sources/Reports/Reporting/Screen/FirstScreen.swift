@@ -189,7 +189,9 @@ package struct FirstScreen {
 
   /// The first few violations and unmet expectations.
   private var failureLines: [Line] {
-    let all = report.judgements.flatMap { $0.violationLines(frame) } + checks.failureLines
+    // A comparison has no rows for its expectations.
+    let lenient = report.isComparison ? checks.lenientLines : []
+    let all = report.judgements.flatMap { $0.violationLines(frame) } + checks.failureLines + lenient
     return all.count <= 8 ? all : all.prefix(7) + [Line("For the rest, add --chart answer.")]
   }
 
@@ -197,8 +199,10 @@ package struct FirstScreen {
   private var lastLines: [Line] {
     let (count, judged) = (report.shown[0].runs.count, report.judgements.judgedCount)
     let open = report.judgements.flatMap(\.items).count { $0.verdict == .undecided }
-    let tally =
-      "\(report.judgements.metCount) of \(judged) met" + (open > 0 ? ", \(open) open" : "")
+    let lenient = report.judgements.flatMap(\.items).count(where: \.isLenientPass)
+    let met = report.judgements.metCount
+    let strict = lenient > 0 ? " (\(met - lenient) with `strictLimits: true`)" : ""
+    let tally = "\(met) of \(judged) met\(strict)" + (open > 0 ? ", \(open) open" : "")
     let expectations = judged == 0 ? "" : " Expectations: \(tally)."
     let advice =
       !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil

@@ -94,9 +94,10 @@ extension ScreenTable {
         return "unfinished"
       }
       let ending = outcome.isOngoing(metric, filter) ? ", ongoing" : ""
-      return outcome.value(metric, .max, filter: filter).present.max().map {
-        Quantity(metric.entry.unit).plainText($0) + ending
-      }
+      // A design in which every object has one writer loses no update.
+      let isShared = metric == .lostUpdateRatio && table.cards.contains { $0[.lostUpdates] != nil }
+      let worst = outcome.value(metric, .max, filter: filter).present.max() ?? (isShared ? 0 : nil)
+      return worst.map { Quantity(metric.entry.unit).plainText($0) + ending }
     }
   }
 

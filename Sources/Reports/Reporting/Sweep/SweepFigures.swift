@@ -230,7 +230,9 @@ extension ScorecardTable {
       let high = figures.first(where: { $0.figure == worst })
     else { return false }
     func isClear(_ own: ScoreFigure, _ best: ScoreFigure) -> Bool {
-      row.isClearlyWorse(figure: own, than: best, isConfirmed: true)
+      let startsAlike = cards[low.index].startsLike(cards[high.index])
+      return row.isClearlyWorse(
+        figure: own, than: best, startsAlike: startsAlike, isConfirmed: true)
     }
     if isClear(high.figure, low.figure) { return true }
     // A region's median lag pools near and far sources, which makes its sampling error large.

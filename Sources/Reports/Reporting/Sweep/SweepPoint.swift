@@ -26,9 +26,26 @@ package struct SweepPoint: Sendable {
   /// The reason why the numbers of this point are not representative; usually empty.
   var note: String { isRefusedByEtcd ? "etcd refuses" : overload == nil ? "" : Self.overloaded }
 
-  /// Returns how the design fails at this point, apart from what a fault does; empty if it works.
-  /// `card` is the point's scorecard.
+  /// What the pooled figure of a search leaves out if it meets the limit here; nil if nothing.
+  var hiddenFigure: String? {
+    var lenient = outcome
+    lenient.hasStrictLimits = false
+    let item = Judgement(lenient).items.first(where: \.isLenientPass)
+    return item?.hiddenText(in: outcome, isBrief: true)
+  }
+
+  /// How the design fails at this point; empty if it works.
+  package var failure: String { failure(Scorecard(outcome)) }
+
+  /// Returns how the design fails at this point, or else what the charted figure of a search hides
+  /// there; empty if neither applies. `card` is the point's scorecard.
   func failure(_ card: Scorecard) -> String {
+    let own = failureOfDesign(card)
+    return own.isEmpty ? hiddenFigure ?? "" : own
+  }
+
+  /// Returns how the design fails at this point, apart from what a fault does; empty if it works.
+  private func failureOfDesign(_ card: Scorecard) -> String {
     if !note.isEmpty { return note }
     if outcome.failingElections(in: .wholeRun) != nil { return Self.failingElections }
     if ScoreRow.latencies.contains(where: { card[$0]?.isUnanswered == true }) { return "no answer" }

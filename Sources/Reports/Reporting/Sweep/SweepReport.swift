@@ -71,7 +71,11 @@ package struct SweepReport: Exportable, Sendable {
       data.limit = rule.limit
     }
     let verdict = SweepVerdict(data: data, points: points, cards: figures.cards).sentences
-    data.notes = (answer.isEmpty ? [] : verdict) + notes(on: figures.measures, in: data.rows)
+    // The trend of a figure that leaves out failures would contradict the answer of a search.
+    let isTrendMisleading = points.contains { $0.hiddenFigure != nil }
+    data.notes =
+      (answer.isEmpty || isTrendMisleading ? [] : verdict)
+      + notes(on: figures.measures, in: data.rows)
     if answer.isEmpty { data.summary = verdict }
     data.footer = points.map(\.outcome).pageFooter
     return data

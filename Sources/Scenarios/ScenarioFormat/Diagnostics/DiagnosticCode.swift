@@ -51,6 +51,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case costlyScenario = "W213"
   case timersMustFail = "W214"
   case unavailableDatabase = "W215"
+  case lenientPass = "W216"
+  case doubtfulChange = "W217"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -125,6 +127,11 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .costlyScenario: "The scenario is so large that a run may need gigabytes of memory."
     case .timersMustFail: "A Kubernetes timer is so short that healthy nodes or managers must fail."
     case .unavailableDatabase: "The real products do not offer this kind of replication."
+    case .lenientPass:
+      "A limit is met only because it pools regions or kinds of request, or leaves out failures. "
+        + "It would not be met with strictLimits."
+    case .doubtfulChange:
+      "A change exceeds the limit of a --fail-on rule, but the seeds cannot tell it from luck."
     }
   }
 }

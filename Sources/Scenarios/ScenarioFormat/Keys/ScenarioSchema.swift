@@ -117,6 +117,12 @@ public enum ScenarioSchema {
       Key.manual(
         "expect", .list(.object(expectationKeys.object), 0...1_000),
         "The expectations that the results are checked against after the run."),
+      Key.stored(
+        "strictLimits", \.hasStrictLimits, .boolean,
+        "Whether an upper limit means what an SLO means. It must then hold in every region, and "
+          + "for every load and kind of request. A failed request or a lost change counts as "
+          + "slower than any limit. This applies to `expect`, `--expect`, `--fail-on` and "
+          + "`--find`, and to a lower limit on a success rate too."),
       Key.manual(
         "suppressWarnings", .list(.choice(DiagnosticCode.warnings.map(\.rawValue)), 0...100),
         formerly: ["accept"],

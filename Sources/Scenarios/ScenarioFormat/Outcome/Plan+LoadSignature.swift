@@ -18,6 +18,14 @@ extension Plan {
     return (times + lines.sorted()).joined(separator: "\n") + "\n"
   }
 
+  /// The load signature that the scenario would have with default settings of its clients. Those
+  /// settings are part of a design, so designs that differ in them are comparable.
+  var demandSignature: String {
+    var plan = self
+    plan.loads = loads.map(\.withDefaultClients)
+    return plan.loadSignature
+  }
+
   /// The resolved keys that `summary(of:)` covers, or that only say where requests are sent.
   private static let summarizedKeys: Set<Substring> = [
     "name", "from", "to", "member", "failover", "during", "objects", "resource", "namespace",
@@ -70,5 +78,24 @@ extension Plan {
       + "limit \(shape.limit), ttl \(shape.ttl.nanoseconds) keys \(shape.leaseKeys), "
       + "watch \(shape.processing.nanoseconds) \(shape.progressEvery?.nanoseconds ?? 0) "
       + "\(shape.requiresLeader) \(shape.wantsPrevious)"
+  }
+}
+
+extension LoadPlan {
+  /// This load without what its clients choose: their timers, their members and their retries.
+  fileprivate var withDefaultClients: LoadPlan {
+    let defaults = LoadPlan(
+      name: name, region: region, target: target, arrivals: arrivals, mix: mix, keyCount: keyCount,
+      keyChoice: keyChoice, ownership: ownership, valueSize: valueSize, timeout: nil,
+      service: service)
+    var load = self
+    (load.timeout, load.keepAlive) = (defaults.timeout, defaults.keepAlive)
+    (load.memberChoice, load.retries) = (defaults.memberChoice, defaults.retries)
+    (load.connection, load.connectionCount) = (defaults.connection, defaults.connectionCount)
+    (load.consistency, load.session) = (defaults.consistency, defaults.session)
+    load.shape.ttl = defaults.shape.ttl
+    load.shape.progressEvery = defaults.shape.progressEvery
+    load.shape.requiresLeader = defaults.shape.requiresLeader
+    return load
   }
 }

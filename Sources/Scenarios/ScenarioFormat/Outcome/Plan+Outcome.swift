@@ -13,6 +13,7 @@ extension Plan {
     outcome.scenarioDigest = scenarioDigest
     outcome.document = document
     outcome.loadSignature = loadSignature
+    outcome.demandSignature = demandSignature
     outcome.faultSignature = faultSignature
     outcome.duration = duration.nanoseconds
     outcome.warmup = warmup.nanoseconds
@@ -26,6 +27,8 @@ extension Plan {
     outcome.hasFederation = federation != nil
     outcome.faults = faults.map(summary)
     outcome.rules = rules
+    outcome.hasStrictLimits = hasStrictLimits
+    outcome.suppressedWarnings = suppressedWarnings
     outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) }
     outcome.runs = runs.sorted { $0.seed < $1.seed }
     outcome.topology = topologyText

@@ -102,6 +102,7 @@ struct PlanBuilder {
     warn()
     let accepted = root.node("suppressWarnings")?.elements?.compactMap(\.string) ?? []
     findings.accept(accepted.compactMap(DiagnosticCode.init))
+    plan.suppressedWarnings = accepted
     (plan.regions, plan.links, plan.groups) = (regions.map(\.plan), links, groups.map(\.plan))
     (plan.loads, plan.federation) = (loads, federation)
     (plan.faults, plan.steps) = (faults.map(\.plan), steps.map(\.plan) + defaultRollouts)

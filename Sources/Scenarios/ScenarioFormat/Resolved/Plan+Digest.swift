@@ -31,7 +31,7 @@ extension Plan {
   private var withoutDescriptions: Plan {
     var plan = self
     (plan.name, plan.title, plan.question, plan.seed) = ("", "", "", 0)
-    (plan.published, plan.rules) = (nil, [])
+    (plan.published, plan.rules, plan.hasStrictLimits) = (nil, [], false)
     for index in links.indices {
       (plan.links[index].isEstimated, plan.links[index].source) = (false, "")
       plan.links[index].jitter.replaceNameWithDigest()

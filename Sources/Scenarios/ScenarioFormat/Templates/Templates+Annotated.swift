@@ -367,7 +367,8 @@ extension Templates {
           "ratioAtMost": 3
         }
       ],
-      "suppressWarnings": ["W201"]  // see `fedsim list codes`
+      "strictLimits": false,  // true counts failures, and judges each region by itself
+      "suppressWarnings": ["W201", "W216"]  // see `fedsim list codes`
     }
 
     """

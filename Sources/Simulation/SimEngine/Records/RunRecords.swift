@@ -82,7 +82,9 @@ public struct RunRecords: Sendable {
   ) {
     let key = MetricSeriesKey(metric: metric, labels: labels, window: window, phase: phase)
     distributions[key, default: Histogram()].record(value)
-    guard isClosing, phase == nil, metric.entry.unit == .duration else { return }
+    guard isClosing, phase == nil, metric.entry.unit == .duration, metric != .inFlight else {
+      return
+    }
     markCutShort(metric, labels, age: SimDuration(nanoseconds: value), window: window)
   }
 

@@ -50,12 +50,16 @@ struct ChangeCounter: Sendable {
     ledger.forEachUndelivered { source, revision, acknowledgedAt, lacking in
       guard acknowledgedAt >= engine.measuredFrom else { return }
       let origin = ClusterID(Int(source.index))
-      let isDropped =
-        mayDrop
-        && lacking.contains {
-          transport.agents[ClusterID(Int($0.index))].hasDropped(revision, of: origin)
-        }
-      if isDropped || engine.groups[origin].members.allSatisfy({ engine.runtimes[$0].isRetired }) {
+      let isSourceGone = engine.groups[origin].members.allSatisfy { engine.runtimes[$0].isRetired }
+      let importers = lacking.map { ClusterID(Int($0.index)) }
+      let deprived = importers.filter { importer in
+        isSourceGone || mayDrop && transport.agents[importer].hasDropped(revision, of: origin)
+      }
+      for importer in deprived where importer != origin {
+        let (from, to) = (engine.region(of: origin), engine.region(of: importer))
+        engine.record(.copyLost(from: from, to: to, acknowledgedAt: acknowledgedAt))
+      }
+      if !deprived.isEmpty {
         undelivered[origin.number].lost += 1
       } else {
         undelivered[origin.number].pending += 1

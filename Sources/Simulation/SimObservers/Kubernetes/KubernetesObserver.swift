@@ -119,6 +119,9 @@ struct KubernetesObserver: Sendable {
     case .commandEnded(let user, let isApply, let began, let failure):
       guard began >= engine.measuredFrom else { return }
       recordCommand(of: user, isApply: isApply, began: began, failure, engine)
+    case .callsUnanswered(let user, let actions, let isApply, let began, let hasFailed):
+      guard began >= engine.measuredFrom else { return }
+      recordUnanswered(actions, of: user, isApply: isApply, inFlightSince: hasFailed ? nil : began)
     case .callRejected(let lacksSeats):
       recorder.count(.apiRejected, recorder.labels([.kind: lacksSeats ? "seats" : "cache"]))
     case .serverExited: recorder.count(.apiRestarts, recorder.labels())
@@ -183,6 +186,24 @@ struct KubernetesObserver: Sendable {
     recorder.count(.apiRootCauses, labels.with(kind: cause))
     recorder.records.count(.apiRootCauses, labels.with(kind: cause), 1, at: part.position)
     recorder.records.count(.apiFailed, labels, 1, at: part.position)
+  }
+
+  /// Records the calls that lack a latency, because their command has failed or is in flight.
+  private mutating func recordUnanswered(
+    _ actions: [UserAction], of user: Int, isApply: Bool, inFlightSince began: SimTime?
+  ) {
+    let region = recorder.labels(region: plan.userRegions[user])
+    let calls = actions.map { action in
+      let latency: Metric = action.isWrite ? .apiWrite : .apiRead
+      return region.adding(.operation, action.rawValue).with(kind: latency.rawValue)
+    }
+    for labels in calls + (isApply ? [region.with(kind: Metric.kubectlApply.rawValue)] : []) {
+      if let began {
+        recorder.sample(.inFlight, labels, since: began)
+      } else {
+        recorder.count(.unanswered, labels)
+      }
+    }
   }
 
   private mutating func recordCall(

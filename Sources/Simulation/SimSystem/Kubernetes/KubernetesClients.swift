@@ -185,6 +185,11 @@ struct KubernetesClients: ClientKind {
         clusters[index].chargeSkippedRenewals(&context)
         flush(index, &context)
       }
+      for index in clusters.indices {
+        for report in clusters[index].model.unfinishedCommands {
+          context.emit(.kubernetes(cluster: index, report))
+        }
+      }
       gitOps?.finish(context.engine)
       return meter.finish(context.engine)
     case .rolloutDue(let step) where context.engine.plan.steps[step].route == .git:

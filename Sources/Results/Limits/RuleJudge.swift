@@ -1,16 +1,6 @@
 import FedsimSimKernel
 import FedsimStatistics
 
-/// The value that one seed gives for a rule, or the reason why it gives none.
-struct Vote {
-  var seed: UInt64
-  var value: Int64?
-  var reason = ""
-  /// The value that it could still reach, because the run ended before something that it measures;
-  /// nil if it is final.
-  var worstCase: Int64?
-}
-
 /// Judges one rule of one outcome.
 struct RuleJudge {
   @CopyOnWrite var outcome: Outcome
@@ -78,68 +68,48 @@ struct RuleJudge {
     _ rule: ExpectRule, index: Int, metric: Metric, statistic: Statistic
   ) -> Judgement.Item {
     var item = Judgement.Item(index: index, rule: rule)
-    let own = outcome.value(metric, statistic, filter: rule.filter, window: rule.window)
-    item.samples = own.samples
-    var votes = outcome.votes(own, of: statistic, atLeast: rule.minSamples)
-    for (index, run) in outcome.runs.enumerated()
-    where metric.isLossOfData && votes[index].value == nil && run.number(.lossUnknown) ?? 0 > 0 {
-      votes[index].reason = "the loss is unknown, because nothing replaces the lost primary"
+    let subject = ExpectRule.Operand(metric, statistic, filter: rule.filter, window: rule.window)
+    let isUpperLimit = rule.comparison.isUpperLimit
+    let hasStrictForm = StrictReader.applies(to: subject, asUpperLimit: isUpperLimit)
+    func votes(_ subject: ExpectRule.Operand, in outcome: Outcome) -> [Vote] {
+      outcome.votes(on: subject, atLeast: rule.minSamples, withStrictFigures: hasStrictForm)
     }
-    for (index, run) in outcome.runs.enumerated() where votes[index].value != nil {
-      votes[index].worstCase = run.worstCase(
-        of: metric, statistic, filter: rule.filter, window: rule.window)
-    }
+    var pooled = votes(subject, in: outcome)
+    item.samples = pooled.reduce(0) { $0 + $1.samples }
     if let name = rule.versus {
       guard let other = others.first(where: { $0.name == name }) else {
         item.verdict = .notJudged
         item.reason = "needs 'fedsim compare' with \(name)"
         return item
       }
-      let theirs = other.votes(
-        other.value(metric, statistic, filter: rule.filter, window: rule.window),
-        of: statistic, atLeast: rule.minSamples)
-      votes = Self.ratios(votes, theirs, name)
+      pooled = pooled.related(to: votes(subject, in: other), by: .ratio, naming: name)
     } else if let against = rule.against {
-      let theirs = outcome.votes(
-        outcome.value(
-          against.metric, against.statistic, filter: against.filter, window: against.window),
-        of: against.statistic, atLeast: rule.minSamples)
-      votes =
-        against.relation == .ratio
-        ? Self.ratios(votes, theirs, "the reference metric")
-        : zip(votes, theirs).map(Self.difference)
+      pooled = pooled.related(
+        to: votes(against, in: outcome), by: against.relation, naming: "the reference metric")
     }
-    decide(votes, into: &item)
+    var (lenient, strict) = (item, item)
+    decide(pooled, into: &lenient)
+    guard hasStrictForm else { return lenient }
+    let tightened = pooled.map { $0.tightened(for: rule) }
+    decide(tightened, into: &strict)
+    let hidden = hiddenFigure(among: tightened, of: strict)
+    if strict.actual == LimitFigure.unbounded { strict.actual = nil }
+    item = outcome.hasStrictLimits ? strict : lenient
+    item.strict = hidden.map { Judgement.StrictResult(verdict: strict.verdict, figure: $0) }
     return item
   }
 
-  /// Paired ratios in parts per million; a seed that only one side ran does not count.
-  private static func ratios(_ mine: [Vote], _ theirs: [Vote], _ name: String) -> [Vote] {
-    let bySeed = Dictionary(theirs.map { ($0.seed, $0) }, uniquingKeysWith: { first, _ in first })
-    return mine.compactMap { vote in
-      guard let other = bySeed[vote.seed] else { return nil }
-      guard let a = vote.value else { return vote }
-      guard let b = other.value else {
-        return Vote(seed: vote.seed, reason: "\(name): \(other.reason)")
-      }
-      if b == 0 {
-        return a == 0
-          ? Vote(seed: vote.seed, value: 1_000_000)
-          : Vote(seed: vote.seed, reason: "cannot divide by \(name), whose value is 0")
-      }
-      func ratio(_ value: Int64) -> Int64 {
-        Int64(clamping: (Int128(value) * 1_000_000 + Int128(b) / 2) / Int128(b))
-      }
-      return Vote(seed: vote.seed, value: ratio(a), worstCase: vote.worstCase.map(ratio))
+  /// Returns the figure by which the strict `item` is not met, unless that is the pooled one.
+  private func hiddenFigure(among votes: [Vote], of item: Judgement.Item) -> LimitFigure? {
+    guard item.verdict != .met else { return nil }
+    let seeds = item.verdict == .failed ? item.failedSeeds : item.undecidedSeeds + item.failedSeeds
+    let unmet = votes.filter { seeds.contains($0.seed) }
+    if let deciding = unmet.first(where: { $0.value == item.actual }), item.rule.hold == .everySeed,
+      item.verdict == .failed
+    {
+      return deciding.hidden
     }
-  }
-
-  private static func difference(_ mine: Vote, _ theirs: Vote) -> Vote {
-    guard let a = mine.value else { return mine }
-    guard let b = theirs.value else {
-      return Vote(seed: mine.seed, reason: "the reference metric: \(theirs.reason)")
-    }
-    return Vote(seed: mine.seed, value: a - b, worstCase: mine.worstCase.map { $0 &- b })
+    return unmet.compactMap(\.hidden).worst(forUpperLimit: item.rule.comparison.isUpperLimit)
   }
 
   private func decide(_ measured: [Vote], into item: inout Judgement.Item) {
@@ -174,43 +144,9 @@ struct RuleJudge {
   }
 }
 
-extension Vote {
-  /// Returns a vote without a value if this one meets an upper limit only because the run ended.
-  fileprivate func withdrawnIfItCouldExceed(_ rule: ExpectRule) -> Vote {
-    guard rule.comparison.isUpperLimit, let value, let worstCase,
-      rule.comparison.holds(value, rule.limit), !rule.comparison.holds(worstCase, rule.limit)
-    else { return self }
-    return Vote(
-      seed: seed,
-      reason: "it was still growing when the run ended; use a longer duration, or a fault that ends"
-    )
-  }
-}
-
 extension ExpectRule.Comparison {
   /// Whether small values are the good ones.
   public var isUpperLimit: Bool { self == .below || self == .atMost }
-}
-
-extension Outcome {
-  /// A value only for seeds that ran to their end and have enough samples. Nothing counted is 0.
-  func votes(
-    _ values: MetricValues, of statistic: Statistic, atLeast minSamples: Int64
-  ) -> [Vote] {
-    zip(runs, values.perSeed).map { run, own in
-      if !run.isComplete {
-        return Vote(seed: run.seed, reason: "the run was interrupted")
-      }
-      guard let value = own.value ?? (statistic == .count ? 0 : nil) else {
-        return Vote(seed: run.seed, reason: "no data")
-      }
-      if own.samples < minSamples {
-        return Vote(
-          seed: run.seed, reason: "only \(own.samples) of the required \(minSamples) samples")
-      }
-      return Vote(seed: run.seed, value: value)
-    }
-  }
 }
 
 extension ExpectRule.Hold {

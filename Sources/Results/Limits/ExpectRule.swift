@@ -67,6 +67,14 @@ public struct ExpectRule: Equatable, Sendable {
       self.window = window
       self.relation = relation
     }
+
+    /// Creates a number that is set against a limit, and not against another number.
+    package init(
+      _ metric: Metric, _ statistic: Statistic, filter: Labels = .none, window: Window? = nil
+    ) {
+      self.init(
+        metric: metric, statistic: statistic, filter: filter, window: window, relation: .ratio)
+    }
   }
 
   /// Whether the limit is a ratio, in parts per million.

@@ -9,6 +9,12 @@ public struct Judgement: Sendable, Equatable {
     case notJudged
   }
 
+  /// The result of a limit under `strictLimits`, and the figure that decides it.
+  package struct StrictResult: Sendable, Equatable {
+    package var verdict: Verdict
+    package var figure: LimitFigure
+  }
+
   /// One rule with what became of it.
   public struct Item: Sendable, Equatable {
     /// Number of the rule in the outcome's list, from 0.
@@ -16,7 +22,8 @@ public struct Judgement: Sendable, Equatable {
     public var rule: ExpectRule
     public var verdict: Verdict = .undecided
     /// The value that decided, in the metric's unit, in parts per million for a ratio or as the
-    /// number of breaches: the worst seed's, the median, or the n-th per cent best seed's.
+    /// number of breaches: the worst seed's, the median, or the n-th per cent best seed's. It is
+    /// nil without data, and if a failed request decides a strict limit.
     public var actual: Int64?
     /// Samples of all seeds.
     public var samples: Int64 = 0
@@ -30,6 +37,12 @@ public struct Judgement: Sendable, Equatable {
     public var reason: String = ""
     /// What a step's `get` returned in the seed that decides; nil if it had no answer.
     public var answer: String?
+    /// What keeps the limit from being met under `strictLimits`; nil if nothing does, or if that is
+    /// just the pooled figure. It is set with and without the key.
+    package var strict: StrictResult?
+
+    /// Whether the limit is met only because the scenario lacks `strictLimits`.
+    package var isLenientPass: Bool { verdict == .met && strict != nil }
 
     /// Whether the rule was either met or failed.
     var isDecided: Bool { verdict == .met || verdict == .failed }
