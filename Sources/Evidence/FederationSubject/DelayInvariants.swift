@@ -140,7 +140,7 @@ extension FederationDesign {
     switch strategy {
     case .gossip: .milliseconds(500)
     case .hubPush, .broker, .snapshotDiff: .seconds(2)
-    default: .seconds(1)
+    case .peerWatch, .naiveMirror, .hubPull: .seconds(1)
     }
   }
 }

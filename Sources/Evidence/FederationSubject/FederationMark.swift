@@ -18,12 +18,12 @@ public enum FederationMark: Int, CaseIterable, Sendable {
   }
 
   private func isReachable(in design: FederationDesign) -> Bool {
-    let lists = design.strategy != .gossip && design.strategy != .hubPush
+    let lists = design.strategy.carrier != .gossip && design.strategy.carrier != .push
     return switch self {
     case .commitLost, .commitUnheard, .commitTimedOut, .commitRejected, .newsCompacted: true
-    case .callRefused: design.strategy != .gossip
+    case .callRefused: design.strategy.carrier != .gossip
     case .listOfSeveralPages, .copiesSwept, .streamDead: lists
-    case .watchCompacted, .watchExpired, .frameMissing: lists && design.strategy != .snapshotDiff
+    case .watchCompacted, .watchExpired, .frameMissing: lists && design.strategy.carrier != .list
     case .copyChangedByHand: design.correctsDrift
     case .memberGivenUp: design.isKarmada
     case .rolloutStuck, .controllersStopped: design.tracksReadiness

@@ -101,7 +101,8 @@ public struct FederationOptions: Sendable {
       ClusterProfile(id: ClusterID($0), name: "c\($0)", region: $0)
     }
     var hub = HubSettings(
-      members: members, pushes: design.strategy == .hubPush, controllers: controllers, seed: tieSeed
+      members: members, pushes: design.strategy.carrier == .push, controllers: controllers,
+      seed: tieSeed
     )
     hub.placement.clusters = slots...slots
     (hub.startTime, hub.deletion) = (.milliseconds(700), design.deletion)

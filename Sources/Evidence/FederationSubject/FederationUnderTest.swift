@@ -80,7 +80,8 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
     mutator = options.mutant?.agentBug.map { AgentMutator($0) }
     nextLoss = Array(repeating: .zero, count: count)
     if options.design.isKarmada {
-      health = HealthChecker(clusterCount: count, probes: setup.strategy == .hubPush, at: io.now)
+      health = HealthChecker(
+        clusterCount: count, probes: setup.strategy.carrier == .push, at: io.now)
     }
     let transactions = CommitLog.transactions(in: image)
     // What its controllers see first is the cache of a server that is behind.
@@ -98,7 +99,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
       CommitLog.file, to: RecordLog.validLength(of: image[CommitLog.file] ?? []))
     io.setTimer(Self.compactionTimer, after: compactEvery(at: io.now))
     if let lag = options.variation.duration(.lagMs), io.incarnation > 0, setup.authority == nil,
-      setup.strategy != .gossip
+      setup.strategy.carrier != .gossip
     {
       lagging = cache
       io.setTimer(Self.lagTimer, after: lag)
@@ -144,7 +145,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
     _ message: AgentMessage, from peer: NodeID, _ io: inout NodeIO<AgentPayload>
   ) -> Bool {
     // Rumours are not sent again; they count on the other links.
-    let link = setup.strategy == .gossip ? 0 : peer.index
+    let link = setup.strategy.carrier == .gossip ? 0 : peer.index
     guard nextLoss[link] <= io.now, injects(.lostMessages, &io) else { return false }
     switch message {
     case .stream(.closed), .stream(.gone), .probe, .probed, .probedHub: return false

@@ -44,7 +44,7 @@ public struct ServiceInvariants: WorldObserver {
 
   public init(_ trial: Trial, _ options: FederationOptions) {
     hasHub = options.design.isKarmada
-    isJudged = hasHub || options.design.strategy == .peerWatch
+    isJudged = hasHub || options.design.strategy.watchesPeers
     let withdrawn = options.varied(by: trial).variation[.withdraws] == nil ? 0 : 1
     serving = UInt64(1) << UInt64(trial.members - withdrawn) - (hasHub ? 2 : 1)
     upSince = Array(repeating: .zero, count: trial.members)

@@ -120,7 +120,7 @@ struct TrialVariation: Sendable {
 
   /// Returns whether member clusters fence themselves, which requires a pulling agent in each.
   func usesSelfFencing(_ strategy: FederationStrategy) -> Bool {
-    self[.fences] != nil && strategy == .hubPull
+    self[.fences] != nil && strategy.hasPullAgents
   }
 
   /// Overwrites the settings in `setup` that the trial varies.

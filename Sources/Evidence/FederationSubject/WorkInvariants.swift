@@ -190,7 +190,7 @@ struct WorkInvariants: WorldObserver {
 
   /// Checks that `node` has applied every Work up to its cursor's `revision` (F21).
   private mutating func checkCursor(_ revision: UInt64, by node: NodeID, at time: SimTime) {
-    guard options.design.strategy == .hubPull, options.design.deletion != .orphan else { return }
+    guard options.design.strategy.hasPullAgents, options.design.deletion != .orphan else { return }
     for object in assignments.indices {
       let assignment = assignments[object][node.index]
       guard assignment.workRevision > 0, assignment.workRevision <= revision,

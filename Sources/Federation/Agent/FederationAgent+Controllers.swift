@@ -9,7 +9,7 @@ extension FederationAgent {
     var told: ContiguousArray<Int> = []
     let isPeer = setup.authority == nil || setup.sharesServices && hub == nil
     // Peers that watch each other see only own objects, so a copy is news to none of them.
-    let tellsOnlyOfOwn = setup.strategy == .peerWatch
+    let tellsOnlyOfOwn = setup.strategy.watchesPeers
     var tellsAll = isPeer && !tellsOnlyOfOwn
     if case .events(let events, let through) = context.store.events(after: before) {
       var edited = drift?.drifts.map(\.copy) ?? []

@@ -14,7 +14,7 @@ public struct KnownObject: Equatable, Sendable {
 // then. An owner's revisions order the versions of its objects; of a deletion the stamp stays.
 extension FederationAgent {
   mutating func startGossip(isSettled: Bool, _ context: inout AgentContext) {
-    guard setup.strategy == .gossip else { return }
+    guard setup.strategy.carrier == .gossip else { return }
     var agent = GossipAgent(cluster, of: setup.clusterCount, rule: setup.gossip)
     var effects: [GossipEffect] = []
     agent.start(at: context.now, draws: &draws, into: &effects)

@@ -43,7 +43,7 @@ extension FederationAgent {
       calls?.add(meaning.object, for: member, at: context.now)
     case (.reports, .object):
       guard context.catalogue.owner(of: key) == setup.center else { return }
-      if setup.strategy == .hubPull {
+      if setup.strategy.hasPullAgents {
         if change == nil { limits.record(events: costs?.restartEvents ?? 0, at: context.now) }
         queueReport(of: key, after: change ?? .unchanged, context)
       }
@@ -158,7 +158,7 @@ private struct CallPlanner {
   init(_ agent: borrowing FederationAgent, pushes: Bool) {
     (_costs, self.pushes) = (agent.boxedCosts, pushes)
     (workloads, rollouts) = (agent.workloads, agent.rollouts)
-    isWatched = agent.setup.strategy == .hubPush
+    isWatched = agent.setup.strategy.carrier == .push
     if let index = agent.mirror(of: agent.setup.center) {
       leastRevision = agent.mirrors[index].tornUntil
     } else {

@@ -18,7 +18,7 @@ extension FederationAgent {
       catalogue.key(.stamp, of: object),
       Value(identity: stamp, sizeInBytes: MirrorCursor.sizeInBytes))
     guard let hub else {
-      let isStamped = setup.strategy == .gossip
+      let isStamped = setup.strategy.carrier == .gossip
       return (0..<setup.clusterCount).map { ClusterID($0) }
         .filter {
           $0 == cluster

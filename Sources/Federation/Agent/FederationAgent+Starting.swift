@@ -77,7 +77,7 @@ extension FederationAgent {
     (calls, claims) = (nil, nil)
     if hub?.settings.pushes == true {
       calls = RemoteCalls(.copies, setup.agents, callTime: costs?.callTime ?? .zero, epoch: epoch)
-    } else if setup.strategy == .hubPull, setup.center != cluster {
+    } else if setup.strategy.hasPullAgents, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, workers: costs?.reportWorkers, epoch: epoch)
       if let costs, costs.new.before > 0 {
         claims = RemoteCalls(.claims, setup.agents, workers: costs.claimWorkers, epoch: epoch)

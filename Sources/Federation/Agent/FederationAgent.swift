@@ -107,9 +107,9 @@ public struct FederationAgent: Sendable {
     mirrors = ContiguousArray(
       setup.watchedClusters(of: cluster).map { source in
         var settings = setup.watches
-        settings.fetchesLists = setup.strategy == .snapshotDiff
+        settings.fetchesLists = setup.strategy.carrier == .list
         settings.keepsOrphans = source.scope.hasWorks && setup.placement?.deletion == .orphan
-        if setup.strategy == .broker {
+        if setup.strategy.topology == .broker {
           // An exporter writes to the broker under its own limit, and an importer reads from it.
           if cluster == setup.center {
             (settings.costs.changed, settings.costs.unchanged) =

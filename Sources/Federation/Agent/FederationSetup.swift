@@ -31,7 +31,7 @@ public struct FederationSetup: Equatable, Sendable {
     self.center = center
     self.clusterCount = clusterCount
     self.watches = watches
-    if strategy == .naiveMirror { self.watches.habits = .makeMirror }
+    if strategy.has(.makeMirror) { self.watches.habits = .makeMirror }
     self.agents = agents
     self.placement = placement
   }
@@ -48,43 +48,41 @@ public struct FederationSetup: Equatable, Sendable {
   /// Returns the backoff of a mirror with `scope` whose writes are refused: that of an agent's work
   /// queue, or of a failed poll. Returns nil for other mirrors.
   func refusalBackoff(of scope: WatchScope) -> RetryPolicy? {
-    if scope.hasWorks, strategy == .hubPull { return agents.retry }
-    guard strategy == .snapshotDiff else { return nil }
+    if scope.hasWorks, strategy.hasPullAgents { return agents.retry }
+    guard strategy.carrier == .list else { return nil }
     return RetryPolicy(base: watches.backoff.lowerBound, longest: watches.backoff.upperBound)
   }
 
   /// Returns the clusters that `cluster` watches, with the scope of each watch; ascending.
   func watchedClusters(of cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
-    switch strategy {
-    case .gossip: return []
-    case .hubPush, .hubPull:
+    switch strategy.topology {
+    case .hub:
       if cluster == center { return serviceSources(for: cluster) }
       let orders = orderScope.map { [(cluster: center, scope: $0)] } ?? []
       return relaysServices ? orders : orders + serviceSources(for: cluster)
     case .broker: return cluster == center ? allClusters(except: cluster) : [(center, .relayed)]
-    case .peerWatch, .snapshotDiff, .naiveMirror: return allClusters(except: cluster)
+    case .peers: return strategy.mirrorsPeers ? allClusters(except: cluster) : []
     }
   }
 
   /// Returns the clusters that watch the store of `cluster`, with the scope of each watch;
   /// ascending.
   func importers(of cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
-    switch strategy {
-    case .gossip: return []
-    case .hubPush, .hubPull:
+    switch strategy.topology {
+    case .hub:
       if cluster == center { return orderScope.map { allClusters(except: cluster, $0) } ?? [] }
       guard sharesServices else { return [] }
       return relaysServices ? [(center, .own)] : allClusters(except: cluster)
     case .broker:
       return cluster == center ? allClusters(except: cluster, .relayed) : [(center, .own)]
-    case .peerWatch, .snapshotDiff, .naiveMirror: return allClusters(except: cluster)
+    case .peers: return strategy.mirrorsPeers ? allClusters(except: cluster) : []
     }
   }
 
   /// The keys that member clusters watch in the hub's store; nil if they do not watch it.
   private var orderScope: WatchScope? {
     let relays = sharesServices && relaysServices
-    if strategy == .hubPull { return relays ? .worksAndServices : .works }
+    if strategy.hasPullAgents { return relays ? .worksAndServices : .works }
     return relays ? .services : nil
   }
 
@@ -117,19 +115,18 @@ public struct FederationSetup: Equatable, Sendable {
   /// Returns whether `object` can be replicated beyond its owner. With a broker, that requires the
   /// object to be shared with the broker.
   public func reachesOthers(_ object: KeyID, _ catalogue: ObjectCatalogue) -> Bool {
-    strategy != .broker || catalogue.isShared(object, with: center)
+    strategy.topology != .broker || catalogue.isShared(object, with: center)
   }
 
   /// Returns the cluster that `cluster` watches to get copies of the objects of `owner`; nil if
   /// they do not arrive through a watch.
   public func source(ofCopiesFrom owner: ClusterID, at cluster: ClusterID) -> ClusterID? {
     guard owner != cluster else { return nil }
-    switch strategy {
-    case .gossip: return nil
-    case .hubPush where owner == center: return nil
-    case .hubPush, .hubPull: return relaysServices && cluster != center ? center : owner
+    switch strategy.topology {
+    case .hub where strategy.carrier == .push && owner == center: return nil
+    case .hub: return relaysServices && cluster != center ? center : owner
     case .broker: return cluster == center ? owner : center
-    case .peerWatch, .snapshotDiff, .naiveMirror: return owner
+    case .peers: return strategy.mirrorsPeers ? owner : nil
     }
   }
 }

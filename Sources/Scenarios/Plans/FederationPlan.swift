@@ -45,12 +45,15 @@ public struct FederationPlan: Equatable, Sendable {
   /// Whether the agent in a Kubernetes cluster writes through an API server, and not to etcd.
   public var writesThroughAPIServer: Bool = true
 
+  /// The index of the group that is the hub or the broker, if the strategy has one.
+  package var center: Int { hub ?? 0 }
+
   /// The hub; nil if the strategy has none.
-  package var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
+  package var authority: ClusterID? { strategy.hasHub ? ClusterID(center) : nil }
 
   /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
   /// others fetch. Nil if each cluster has its own objects.
-  public var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
+  public var owner: ClusterID? { strategy.has(.primary) ? hub.map { ClusterID($0) } : authority }
 
   /// The rules of systems that people run.
   public static let healthPresets = HealthPreset.allCases.filter {
@@ -61,11 +64,11 @@ public struct FederationPlan: Equatable, Sendable {
   /// their watches; nil where nobody leaves them out.
   public var peerHealth: PeerHealth? {
     guard staleEndpoints != .keep else { return nil }
-    return switch strategy {
-    case .broker: .probes(.lighthouse)
-    case .gossip, .snapshotDiff: .swim(.wan)
-    case .peerWatch: system.peerHealth.map { .probes($0) }
-    case .hubPush, .hubPull, .naiveMirror: nil
+    return switch strategy.detector {
+    case .submarinerProbes: .probes(.lighthouse)
+    case .swim: .swim(.wan)
+    case .presetProbes: system.peerHealth.map { .probes($0) }
+    case .none: nil
     }
   }
 

@@ -66,9 +66,7 @@ extension Plan {
             < links[region * regions.count + homes[$1]].oneWay
         }
     }
-    let hub =
-      federation.strategy.hasHub
-      ? federation.hub ?? 0 : federation.strategy == .snapshotDiff ? federation.hub : nil
+    let hub = federation.owner.map { Int($0.index) }
     let writers = loads.filter { $0.mix.contains(where: \.operation.isWrite) }
     let origins =
       hub.map { [$0] }

@@ -15,7 +15,7 @@ extension FederationState {
       startAgent(cluster, as: { .started(epoch: $0, isSettled: true) }, &engine)
     }
     discovery.scheduleExports(&engine)
-    if setup.strategy == .naiveMirror || setup.strategy == .hubPull && setup.agents.electsAtHub {
+    if setup.strategy.has(.makeMirror) || setup.strategy.hasPullAgents && setup.agents.electsAtHub {
       for cluster in engine.groups.indices where cluster != setup.authority {
         countExits(0, of: cluster, engine)
       }

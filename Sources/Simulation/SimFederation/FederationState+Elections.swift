@@ -68,7 +68,8 @@ extension FederationState {
     for member in members {
       let cluster = engine.cluster(of: member)
       // The member of a hub that pushes has no agent.
-      guard !transport.isFull[cluster], setup.strategy != .hubPush || cluster == setup.center else {
+      guard !transport.isFull[cluster], setup.strategy.carrier != .push || cluster == setup.center
+      else {
         continue
       }
       if let index = leases[cluster].crashed.firstIndex(of: member), !begins {

@@ -8,7 +8,7 @@ import FedsimSimKernel
 extension FederationState {
   /// Begins to follow the Leases that agents have at the hub, because a fault begins.
   mutating func watchHubLeases(_ engine: inout Engine) {
-    guard setup.strategy == .hubPull, setup.agents.electsAtHub else { return }
+    guard setup.strategy.hasPullAgents, setup.agents.electsAtHub else { return }
     for cluster in leases.indices
     where cluster != setup.center && transport.hubLeases[cluster].nextCall == nil {
       transport.hubLeases[cluster].beginRenewals(at: engine.now)

@@ -177,13 +177,13 @@ extension FederationSetup {
     _ federation: FederationPlan, _ plan: Plan, agents: IndexedTable<ClusterID, Station>,
     seed: UInt64
   ) {
-    let center = ClusterID(federation.hub ?? 0)
+    let center = ClusterID(federation.center)
     let placement = PlacementPolicy(federation.placement, clusterCount: agents.count)
     let members = agents.indices.filter { $0 != center }.map { g in
       ClusterProfile(id: g, name: plan.groups[g].name, region: agents[g].region)
     }
     var hub = HubSettings(
-      placement: placement, members: members, pushes: federation.strategy == .hubPush,
+      placement: placement, members: members, pushes: federation.strategy.carrier == .push,
       controllers: federation.controllers, seed: seed)
     hub.rollout = federation.placement.wave.map {
       Rollout(wave: $0, soak: federation.placement.soak)

@@ -110,7 +110,7 @@ extension FederationState {
       for event in frame.events { add(event.key, event.value, .watch) }
     case .stream(.page(_, let page)):
       for entry in page.entries { add(entry.key, entry.value, .list) }
-    case .write(let write): add(write, setup.strategy == .gossip ? .gossip : .push)
+    case .write(let write): add(write, setup.strategy.carrier == .gossip ? .gossip : .push)
     case .rumours(let writes): for write in writes { add(write, .gossip) }
     default: break
     }

@@ -13,7 +13,8 @@ extension RemedyCatalog {
   /// further regions are the nearest ones, whichever region a fault hits.
   var otherPlacements: [Remedy] {
     let hub =
-      plan.federation?.strategy.hasHub == true ? plan.federation?.hub ?? 0 : plan.managementCluster
+      plan.federation?.strategy.hasHub == true
+      ? plan.federation?.center ?? 0 : plan.managementCluster
     guard let group = plan.groups.count == 1 ? 0 : isKubernetes ? hub : nil else { return [] }
     // Where the members are matters only if too many of them were lost or cut off.
     let losses: [Blocker] = [.noQuorum, .controlPlaneDown, .clusterLost, .partition]

@@ -8,7 +8,7 @@ import FedsimSimKernel
 extension FederationPresetTable {
   var callRows: [(FederationConstant, String?)] {
     let (costs, hasHub) = (plan.watches.costs, plan.strategy.hasHub)
-    guard plan.strategy != .gossip else { return [] }
+    guard plan.strategy.carrier != .gossip else { return [] }
     let place = hasHub ? "within each member" : "to import"
     func calls(_ own: Int, exporter: Int?) -> String {
       let export = preset == .linkerd ? nil : exporter.map { "\($0) to export, " }
@@ -27,7 +27,7 @@ extension FederationPresetTable {
       (.restartCalls, restartCalls),
     ] + hubCallRows + mirrorRows + [
       (.linkLimit, plan.controllers.exports.map { rateLimitText($0) }),
-      (.copyWorkers, plan.strategy == .hubPush ? nil : costs.workers.map(String.init)),
+      (.copyWorkers, plan.strategy.carrier == .push ? nil : costs.workers.map(String.init)),
       (.singleAgentReports, preset == .ocm ? "60s" : nil),
       (.works, hasHub ? order : nil),
       (.repair, costs.repairEvery.map { "1 per service every \(timeText($0))" }),
@@ -49,7 +49,7 @@ extension FederationPresetTable {
 
 extension FederationPresetTable {
   private var restartCalls: String {
-    if plan.strategy == .hubPush { return "a list, and no write" }
+    if plan.strategy.carrier == .push { return "a list, and no write" }
     let events = plan.system.hubCosts?.restartEvents ?? 0
     return events > 0 ? "a list, and \(events) Events each" : "a list, then as unchanged"
   }
@@ -62,7 +62,7 @@ extension FederationPresetTable {
       let each = costs.work.calls + costs.work.otherCalls + delivery.total
       return "\(own), and \(each) for each member"
     }
-    let isPull = plan.strategy == .hubPull
+    let isPull = plan.strategy.hasPullAgents
     let claims = costs.claimWorkers.map { ", by \($0) worker" } ?? ""
     return [
       (.newWork, text([costs.newBinding, costs.scheduling, costs.status], costs.new)),

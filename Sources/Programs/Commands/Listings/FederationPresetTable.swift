@@ -34,7 +34,7 @@ struct FederationPresetTable {
   /// The settings and their values in display order, without those that the preset does not use.
   private var constants: [(FederationConstant, String)] {
     let (watches, system) = (plan.watches, plan.system)
-    let (usesWatches, polls) = (plan.strategy != .gossip, plan.strategy == .snapshotDiff)
+    let (usesWatches, polls) = (plan.strategy.carrier != .gossip, plan.strategy.carrier == .list)
     var rows: [(FederationConstant, String?)] = [
       (.strategy, plan.strategy.rawValue),
       (.backoff, usesWatches ? rangeText(watches.backoff) : nil),
@@ -79,8 +79,8 @@ struct FederationPresetTable {
   /// The condition under which a cluster lists all objects of a peer again.
   private var relisting: String {
     let habits = plan.watches.habits
-    if plan.strategy == .snapshotDiff { return "after any change" }
-    if plan.strategy == .naiveMirror { return "at startup only" }
+    if plan.strategy.carrier == .list { return "after any change" }
+    if plan.strategy.has(.makeMirror) { return "at startup only" }
     if habits.contains(.startsAfresh) { return "on every connection" }
     return habits.contains(.listsAfterSilence)
       ? "at startup and after a timeout" : "after a compaction"

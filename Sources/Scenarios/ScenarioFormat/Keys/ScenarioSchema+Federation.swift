@@ -365,10 +365,10 @@ extension ResolvedPlan {
         "restartAfter": process.restartAfter.map(JSONNode.duration) ?? "never",
       ]
     }
-    if strategy.hasCenter { values += ["hub": cluster(federation.hub ?? 0)] }
+    if strategy.hasCenter { values += ["hub": cluster(federation.center)] }
     if !strategy.hasHub { values += ["placement": .null, "controllers": .null] }
     if health.preset == .none { values += ["health": .null] }
-    if strategy != .snapshotDiff, watches.listEvery == FederationPlan.defaults.watches.listEvery {
+    if strategy.carrier != .list, watches.listEvery == FederationPlan.defaults.watches.listEvery {
       values += ["listEvery": .null]
     }
     return values

@@ -83,7 +83,7 @@ extension Plan {
       notes += "; service discovery is assumed to bypass the hub"
     }
     let center =
-      strategy.hasCenter ? federation.hub ?? 0 : strategy == .snapshotDiff ? federation.hub : nil
+      strategy.hasCenter ? federation.center : strategy.has(.primary) ? federation.hub : nil
     return FederationSummary(
       preset: federation.system.name.map { "Preset \($0)\(notes)." } ?? "",
       center: center.flatMap { groups[$0].members.first }.map { regions[$0.region].name } ?? "",

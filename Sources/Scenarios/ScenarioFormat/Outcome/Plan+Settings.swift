@@ -115,8 +115,8 @@ extension Plan {
     recordSetting(.watchBackoff, [federation.watches.backoff.upperBound])
     recordSetting(.streamDeadAfter, [federation.watches.streamDeadAfter])
     recordSetting(.listEvery, [federation.watches.listEvery])
-    if federation.strategy.hasHub || federation.strategy == .snapshotDiff && federation.hub != nil {
-      recordSetting(.hub, [groups[federation.hub ?? 0].name])
+    if federation.owner != nil {
+      recordSetting(.hub, [groups[federation.center].name])
     }
     if federation.strategy.mirrorsPeers, federation.hub == nil, !loads.contains(where: \.failsOver)
     {

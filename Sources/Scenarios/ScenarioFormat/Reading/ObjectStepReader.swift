@@ -91,7 +91,7 @@ struct ObjectStepReader {
   /// other cluster is as near.
   private func nearestGroup(to region: Int) -> Int? {
     guard layout.links.count == layout.regions.count * layout.regions.count else { return nil }
-    let center = layout.federation.flatMap { $0.strategy.hasCenter ? $0.hub ?? 0 : nil }
+    let center = layout.federation.flatMap { $0.strategy.hasCenter ? $0.center : nil }
     func rank(_ group: Int) -> (Int64, Int) {
       let distances = layout.groups[group].members.map {
         $0.region == region ? 0 : layout.roundTrip(region, $0.region).nanoseconds

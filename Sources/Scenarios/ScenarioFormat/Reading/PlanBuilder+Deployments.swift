@@ -71,7 +71,7 @@ extension PlanBuilder {
   func route(of view: ObjectView) -> StepPlan.Route {
     if plan.gitOps != nil { return view.node("group") == nil ? .git : .direct }
     guard let federation, federation.strategy.hasHub, !groups.isEmpty else { return .direct }
-    let (hub, name) = (groups[federation.hub ?? 0].plan.name, deploymentName(view))
+    let (hub, name) = (groups[federation.center].plan.name, deploymentName(view))
     let isLocal =
       services.contains { $0.name == name && $0.replicas == nil }
       || name.hasPrefix("app-") && !services.contains { $0.name == name }
@@ -109,7 +109,7 @@ extension PlanBuilder {
     let created = createdDeployments[name].flatMap { $0 < deliveredDeploymentCount ? $0 : nil }
     let index = services.firstIndex { $0.name == name } ?? created.map { services.count + $0 }
     if route == .hub {
-      return index.map { [rollout(in: federation?.hub ?? 0, deployment: $0, replicas: total)] }
+      return index.map { [rollout(in: federation?.center ?? 0, deployment: $0, replicas: total)] }
         ?? []
     }
     guard view.node("group") == nil else { return [] }

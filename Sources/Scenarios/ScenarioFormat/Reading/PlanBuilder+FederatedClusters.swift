@@ -24,7 +24,7 @@ extension PlanBuilder {
         help: "list further clusters under \"kubernetes\", or remove \"federation\"")
     }
     guard views.count == plan.kubernetes.count,
-      let hub = plan.kubernetes.firstIndex(where: { $0.group == federation.hub ?? 0 })
+      let hub = plan.kubernetes.firstIndex(where: { $0.group == federation.center })
     else { return }
     if plan.kubernetes[hub].workerCount > 0, services.contains(where: { $0.replicas != nil }),
       groups.count > 1
@@ -45,7 +45,7 @@ extension PlanBuilder {
 
   /// Returns whether the hub may place objects in the cluster `group` when the run begins.
   func isEligibleMember(_ group: Int) -> Bool {
-    guard let federation, group != federation.hub ?? 0 else { return false }
+    guard let federation, group != federation.center else { return false }
     return federation.placement.allowed.isEmpty || federation.placement.allowed.contains(group)
   }
 
@@ -79,7 +79,7 @@ extension PlanBuilder {
 
   /// Returns whether the cluster `group` elects a leader for an agent, a hub or a GitOps tool.
   func hasAgent(in group: Int) -> Bool {
-    if let federation { return federation.strategy != .hubPush || group == federation.hub ?? 0 }
+    if let federation { return federation.strategy.carrier != .push || group == federation.center }
     guard let gitOps = plan.gitOps else { return false }
     return gitOps.settings.isCentral
       ? group == managementCluster : plan.kubernetes.contains { $0.group == group }
@@ -132,7 +132,7 @@ extension PlanBuilder {
       federation.placement.hasFixedShares = false
     }
     if hasHub, !hasLightMembers, federation.placement.weights.isEmpty {
-      for cluster in plan.kubernetes where cluster.group != federation.hub ?? 0 {
+      for cluster in plan.kubernetes where cluster.group != federation.center {
         federation.placement.weights[cluster.group] = cluster.podNodeCount(
           of: groups[cluster.group].plan)
       }

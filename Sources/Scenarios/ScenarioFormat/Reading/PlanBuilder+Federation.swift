@@ -38,7 +38,7 @@ extension PlanBuilder {
     readProcesses(view, into: &plan)
     plan.watches.costs.linkLimit = strategy.hasHub ? nil : plan.controllers.exports
     plan.watches.backoff = backoff(view.view("backoff"), default: plan.watches.backoff)
-    if strategy != .peerWatch, strategy != .broker { plan.watches.compareEvery = nil }
+    if !strategy.has(.comparisons) { plan.watches.compareEvery = nil }
     var retry = plan.controllers.retry
     let delays = backoff(
       view.view("controllers")?.view("retry"), default: retry.base...retry.longest)
@@ -48,7 +48,7 @@ extension PlanBuilder {
       FederationPlan.ClockAhead(group: $0.key, by: SimDuration(nanoseconds: Int64($0.value)))
     }
     if let placement = view.view("placement") {
-      readPlacement(placement, into: &plan.placement, hub: plan.hub ?? 0)
+      readPlacement(placement, into: &plan.placement, hub: plan.center)
     }
     if preset != nil { plan.system.changes = Self.presetChanges(view) }
     federation = plan
@@ -73,7 +73,7 @@ extension PlanBuilder {
   {
     var plan = preset?.plan ?? .defaults
     plan.strategy = strategy
-    if strategy != .snapshotDiff { plan.hub = nil }
+    if !strategy.has(.primary) { plan.hub = nil }
     if root.node("kubernetes") != nil {
       // The replicas of a service are a total, as in every other design with Kubernetes clusters.
       plan.placement.division = .divided
@@ -83,14 +83,14 @@ extension PlanBuilder {
     }
     if !strategy.hasHub { plan.health = FederationPlan.defaults.health }
     if view.text("health") != nil { plan.health.preset = .none }
-    if strategy != .hubPull || view.has("health") || view.duration("failbackAfter") != nil {
+    if !strategy.hasPullAgents || view.has("health") || view.duration("failbackAfter") != nil {
       plan.health.fenceAfter = nil
     }
     // An agent that has exited could not fence its cluster.
-    if view.duration("fenceAfter") != nil || strategy != .hubPull {
+    if view.duration("fenceAfter") != nil || !strategy.hasPullAgents {
       plan.controllers.electsAtHub = false
     }
-    if strategy != .naiveMirror { plan.watches.process = nil }
+    if !strategy.has(.makeMirror) { plan.watches.process = nil }
     if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
     if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
     if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
@@ -109,12 +109,13 @@ extension PlanBuilder {
 
   /// Reads the keys of agents and of make-mirror that no table stores.
   private mutating func readProcesses(_ view: ObjectView, into plan: inout FederationPlan) {
-    if plan.strategy == .hubPull, let controllers = view.view("controllers"),
+    if plan.strategy.hasPullAgents, let controllers = view.view("controllers"),
       controllers.has("agentWrites")
     {
       plan.watches.writes = rateLimit(controllers, "agentWrites")
     }
-    guard plan.strategy == .naiveMirror, view.has("mirrorBeside") || view.has("restartAfter") else {
+    guard plan.strategy.has(.makeMirror), view.has("mirrorBeside") || view.has("restartAfter")
+    else {
       return
     }
     var process = MirrorProcess()
@@ -176,7 +177,7 @@ extension PlanBuilder {
         at: view.caret("failbackAfter"),
         related: [(view.caret("fenceAfter"), "fencing forbids that")])
     }
-    if plan.strategy.hasHub || plan.strategy == .snapshotDiff && plan.hub != nil {
+    if plan.owner != nil {
       rejectIfSet(
         "conflicts", in: view, "cannot be used with a hub or primary, which is the only writer")
     }
@@ -191,11 +192,11 @@ extension PlanBuilder {
         help: "it queries clusters one at a time and uses the nearest that has endpoints")
     }
     let applies: KeyValuePairs<String, Bool> = [
-      "hub": strategy.hasCenter || strategy == .snapshotDiff, "placement": strategy.hasHub,
-      "controllers": strategy != .gossip, "health": strategy.hasHub,
-      "watchers": strategy == .peerWatch, "mirrorBeside": strategy == .naiveMirror,
-      "restartAfter": strategy == .naiveMirror, "listEvery": strategy == .snapshotDiff,
-      "compareEvery": strategy == .peerWatch || strategy == .broker,
+      "hub": strategy.hasCenter || strategy.has(.primary), "placement": strategy.hasHub,
+      "controllers": strategy.carrier != .gossip, "health": strategy.hasHub,
+      "watchers": strategy.has(.watchers), "mirrorBeside": strategy.has(.makeMirror),
+      "restartAfter": strategy.has(.makeMirror), "listEvery": strategy.carrier == .list,
+      "compareEvery": strategy.has(.comparisons),
     ]
     for (key, isUsed) in applies where !isUsed { warnIfSet(key, in: view, reason) }
     // An invalid `health` counts as set, so that one error does not cause further warnings.
@@ -204,13 +205,15 @@ extension PlanBuilder {
       warnIfSet(key, in: view, strategy.hasHub ? "without \"health\"" : reason)
     }
     for entry in view.entries("controllers")
-    where !strategy.hasHub && strategy != .gossip && !["writes", "exports"].contains(entry.key) {
+    where !strategy.hasHub && strategy.carrier != .gossip
+      && !["writes", "exports"].contains(entry.key)
+    {
       findings.add(.withoutEffect, "\"\(entry.key)\" has no effect \(reason)", at: entry.keySpan)
     }
     if strategy.hasHub, let controllers = view.view("controllers") {
       warnIfSet("exports", in: controllers, reason)
     }
-    if strategy == .hubPush, let controllers = view.view("controllers") {
+    if strategy.carrier == .push, let controllers = view.view("controllers") {
       for key in ["reportEvery", "agentWrites", "electAtHub"] {
         warnIfSet(key, in: controllers, "\(reason), which has no agents")
       }
@@ -247,11 +250,11 @@ extension PlanBuilder {
     else { return }
     let name = rule.preset.rawValue
     guard let period = rule.preset.renewals?.longest, let least = rule.preset.leastSilence,
-      strategy == .hubPull
+      strategy.hasPullAgents
     else {
       findings.add(
         .conflictingKeys,
-        strategy == .hubPull
+        strategy.hasPullAgents
           ? "\"fenceAfter\" needs a lease-based health check, but \"\(name)\" uses probes"
           : "\"fenceAfter\" needs an agent in each member cluster, and hubPush has none",
         at: view.caret("fenceAfter"),
@@ -287,7 +290,7 @@ extension PlanBuilder {
         help: "without either, the rule would restrict every object")
       var rule = read(ScenarioSchema.shareKeys, from: share)
       rule.groups = share.elements("with").flatMap { groups(selectedBy: $0) }
-      if federation?.strategy == .broker, !rule.groups.contains(federation?.hub ?? 0) {
+      if federation?.strategy.topology == .broker, !rule.groups.contains(federation?.center ?? 0) {
         findings.add(
           .withoutEffect,
           "the broker is not listed, so it cannot relay these objects to any cluster",

@@ -21,7 +21,7 @@ extension PlanBuilder {
   mutating func newPlacement(_ view: ObjectView) -> FederationPlan.Placement? {
     guard let federation = federationWithHub(view) else { return nil }
     var placement = read(ScenarioSchema.placementKeys, from: view, onto: federation.placement)
-    readClusterSelection(view, of: &placement, hub: federation.hub ?? 0)
+    readClusterSelection(view, of: &placement, hub: federation.center)
     if placement == federation.placement {
       findings.add(
         .withoutEffect, "this step does not change the placement", at: view.caret("do"),
@@ -35,7 +35,7 @@ extension PlanBuilder {
     guard let federation = federationWithHub(view), let group = group(view.node("group")) else {
       return nil
     }
-    guard group == federation.hub ?? 0 else { return group }
+    guard group == federation.center else { return group }
     findings.add(
       .conflictingKeys, "the hub cannot be drained or uncordoned", at: view.caret("group"),
       help: "name a member cluster instead")

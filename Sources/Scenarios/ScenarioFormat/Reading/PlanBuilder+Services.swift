@@ -126,7 +126,7 @@ extension PlanBuilder {
       if service.hasVolumes { warnIfSet("volumes", in: view, "without \"replicas\"") }
     }
     warnOfRoom(for: service, view)
-    let hub = federation?.hub ?? 0
+    let hub = federation?.center ?? 0
     if strategy.hasHub, service.backends.contains(where: { $0.group == hub }) {
       findings.add(
         .withoutEffect, "endpoints in the hub cluster are not visible to member clusters",
@@ -139,7 +139,7 @@ extension PlanBuilder {
     guard let replicas = service.replicas, let placement = federation?.placement,
       !placement.room.isEmpty || !placement.weights.isEmpty, placement.division != .duplicated
     else { return }
-    let hub = federation?.hub ?? 0
+    let hub = federation?.center ?? 0
     let candidates = placement.allowed.isEmpty ? Array(groups.indices) : placement.allowed
     let rooms = candidates.filter { $0 != hub }.map {
       placement.division == .divided && placement.weights[$0] == 0

@@ -63,7 +63,8 @@ extension FederationChecker {
     guard hubStore.hasWork(on: object, for: change.cluster, catalogue) else { return false }
     let stamp = store.record(of: catalogue.key(.stamp, of: object))?.value.identity ?? 0
     let cursor = MirrorCursor(store.record(of: catalogue.cursorKey(of: hub)))
-    let reached = setup.strategy == .hubPush ? Revision(Int64(bitPattern: stamp)) : cursor.floor
+    let reached =
+      setup.strategy.carrier == .push ? Revision(Int64(bitPattern: stamp)) : cursor.floor
     let work = catalogue.key(.work(change.cluster), of: object)
     return hubStore.record(of: work, asOf: reached)?.value.isRemoval ?? true
   }

@@ -189,8 +189,8 @@ struct FederationChecker: Sendable {
   /// intervals, failure detection timeouts and backoffs.
   func unloadedConvergenceLimit(_ engine: Engine) -> SimDuration {
     var time = SimDuration.seconds(15) + (setup.agents.reportEvery ?? .zero) * 2
-    if setup.strategy == .snapshotDiff { time += setup.watches.listEvery }
-    if setup.strategy != .gossip, !engine.isDisturbed { return time }
+    if setup.strategy.carrier == .list { time += setup.watches.listEvery }
+    if setup.strategy.carrier != .gossip, !engine.isDisturbed { return time }
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound
     // A process of a Kubernetes cluster that has exited may wait five minutes for its restart.
     if !engine.plan.kubernetes.isEmpty { time += .seconds(300) + AgentLease.duration }
@@ -198,7 +198,7 @@ struct FederationChecker: Sendable {
     if setup.agents.electsAtHub { time += .seconds(330) + AgentLease.duration * 2 }
     // The delay before objects fail back, and the time for which both clusters then have them.
     time += setup.placement?.health?.failbackAfter.map { $0 + .seconds(20) } ?? .zero
-    if setup.strategy == .gossip {
+    if setup.strategy.carrier == .gossip {
       // Pairwise anti-entropy needs a logarithmic number of rounds to reach every cluster.
       let rounds = Int64.bitWidth - Int64(setup.clusterCount).leadingZeroBitCount + 2
       time += setup.gossip.exchangePeriod * Int64(rounds)

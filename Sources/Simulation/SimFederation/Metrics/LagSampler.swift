@@ -189,10 +189,10 @@ public struct LagSampler: Sendable {
       if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
     }
     if setup.placement?.rollout != nil { return .rollout }
-    switch setup.strategy {
-    case .gossip: return .gossip
-    case .snapshotDiff: return .listInterval
-    default: return .transit
+    return switch setup.strategy.carrier {
+    case .gossip: .gossip
+    case .list: .listInterval
+    case .watch, .push: .transit
     }
   }
 
@@ -233,7 +233,7 @@ public struct LagSampler: Sendable {
     case .retryBackoff: return .copyRetry
     case .reconnectBackoff:
       // A mirror of full lists also waits between two lists.
-      return setup.strategy == .snapshotDiff && transport.agents[to].hasConnection(to: from)
+      return setup.strategy.carrier == .list && transport.agents[to].hasConnection(to: from)
         ? .listInterval : .reconnectBackoff
     case _ where isCongested: return .link
     case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
@@ -243,10 +243,10 @@ public struct LagSampler: Sendable {
       return nil
     case .batchLimit: return .batchLimit
     case .copyWorkers: return .copyWorkers
-    case .listing where setup.strategy != .snapshotDiff: return .relist
+    case .listing where setup.strategy.carrier != .list: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
-      if setup.strategy == .snapshotDiff { return .retransmissionBackoff }
+      if setup.strategy.carrier == .list { return .retransmissionBackoff }
       // Once the watch has timed out, the silence is that of an attempt to reconnect.
       guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
       // The timer that fires first ends the silence.

@@ -164,7 +164,7 @@ public struct ReplicationMonitor: Sendable {
   mutating func markUnrelayedDeletionsDelivered(
     _ transport: FederationTransport, _ engine: Engine
   ) {
-    guard setup.strategy == .broker else { return }
+    guard setup.strategy.topology == .broker else { return }
     var ignored: [LagSample] = []
     for object in ledger.lackedObjects where !ledger.isThere(object) {
       for cluster in engine.groups.indices

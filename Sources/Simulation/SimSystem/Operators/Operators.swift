@@ -179,7 +179,7 @@ extension Engine {
 extension Plan {
   /// Returns the labels of the metrics of `step`: its kind, and its cluster, region or hub.
   func labels(of step: StepPlan) -> Labels {
-    var subject = groups[step.group ?? federation?.hub ?? 0].name
+    var subject = groups[step.group ?? federation?.center ?? 0].name
     if case .loseForever(.region(let region, group: nil)) = step.kind {
       subject = regions[region].name
     }

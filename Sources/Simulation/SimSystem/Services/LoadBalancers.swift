@@ -103,7 +103,7 @@ struct LoadBalancers: Sendable {
     let numbers =
       own.replicas == nil
       ? own.backends.map(\.group) + own.outside.map { plan.groups.count + $0 }
-      : plan.groups.indices.filter { $0 != federation.hub ?? 0 }
+      : plan.groups.indices.filter { $0 != federation.center }
     return numbers.map { SiteIndex($0) }
   }
 

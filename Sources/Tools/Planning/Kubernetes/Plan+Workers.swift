@@ -22,12 +22,12 @@ extension Plan {
   /// The site of a federation's hub; nil without one.
   var federationHub: Site? {
     guard let federation, federation.strategy.hasHub else { return nil }
-    return sites[groups[federation.hub ?? 0].members[0].region]
+    return sites[groups[federation.center].members[0].region]
   }
 
   private func isHub(_ cluster: KubernetesPlan) -> Bool {
     cluster.services.allSatisfy { $0.replicas == 0 } && kubernetes.count > 1
-      && (federation?.strategy.hasHub == true && federation?.hub ?? 0 == cluster.group
+      && (federation?.strategy.hasHub == true && federation?.center ?? 0 == cluster.group
         || managementCluster == cluster.group)
   }
 

@@ -78,7 +78,7 @@ extension CopyTracer {
 
   func lanes(for arrivals: Arrivals, _ story: SystemStory) -> [Diagram.Lane] {
     let shown = [source] + arrivals.shown.map(\.cluster)
-    let centerRole = story.plan.federation?.strategy == .broker ? "broker" : "hub"
+    let centerRole = story.plan.federation?.strategy.topology == .broker ? "broker" : "hub"
     return ([source] + shown.dropFirst().flatMap(path)).distinct.map { cluster in
       let role =
         cluster == center

@@ -78,7 +78,9 @@ final class CopyTracer {
       }
       sampledAt = now
     case .watch(let observation, let origin, let cluster) where routes[cluster.number].copy == nil:
-      guard origin == source || run.engine.plan.federation?.strategy == .broker && origin == center,
+      guard
+        origin == source
+          || run.engine.plan.federation?.strategy.topology == .broker && origin == center,
         let text = Self.text(of: observation)
       else { return }
       routes[cluster.number].watchEvents.removeAll { $0.text == text }
@@ -89,7 +91,7 @@ final class CopyTracer {
 
   /// The hub or the broker; nil if the federation has none.
   var center: ClusterID? {
-    run.engine.plan.federation.flatMap { $0.strategy.hasCenter ? ClusterID($0.hub ?? 0) : nil }
+    run.engine.plan.federation.flatMap { $0.strategy.hasCenter ? ClusterID($0.center) : nil }
   }
 
   private func record(_ event: ObjectEvent, in cluster: ClusterID, at now: SimTime) {
