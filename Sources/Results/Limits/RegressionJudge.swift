@@ -95,7 +95,10 @@ package struct RegressionJudge {
     if all.isEmpty || whole.verdict == .cutShort || !failsLessOften(byPlace[.none] ?? []) {
       all.insert(whole, at: 0)
     }
-    return Result(pooled: whole, strict: all.max { $0.verdict < $1.verdict } ?? whole)
+    let worst = all.max {
+      ($0.verdict, $0.unansweredShare ?? 0) < ($1.verdict, $1.unansweredShare ?? 0)
+    }
+    return Result(pooled: whole, strict: worst ?? whole)
   }
 
   /// Returns whether the baseline leaves at least twice as large a share of its work unanswered.

@@ -51,8 +51,8 @@ struct FailOnFinding: Sendable {
     guard isLenientPass, !outcome.suppressedWarnings.contains(code) else { return nil }
     let verdict = result.strict.verdict == .beyond ? "fails" : "is undecided"
     return ScenarioWarning(
-      "'\(rule.text)' passes for \(outcome.name) with \(detail); it \(verdict) with "
-        + "\"strictLimits\": true", code: code)
+      "'\(rule.text)' passes for \(outcome.name), but \(verdict) with \"strictLimits\": true: "
+        + text(of: result.strict), code: code)
   }
 
   /// The form of this finding that is exported as a test case.

@@ -69,10 +69,12 @@ extension Judgement.Item {
     guard !figure.isUnbounded else {
       return metric.clause(unansweredShare: figure.unansweredShare, at: place)
     }
-    let number = (figure.isAgeOfUnfinishedWork ? "over " : "") + text(of: figure.value)
-    let counted = figure.unansweredShare > 0 ? "with failures" : "with unfinished work"
-    let phrase = "\(number) \(place.isEmpty ? counted : place)"
-    return isBrief ? phrase : "it is \(phrase)\(figure.isOngoing ? ", ongoing" : "")"
+    let isOngoing = figure.isOngoing || figure.isAgeOfUnfinishedWork
+    let hasFailures = figure.unansweredShare > 0
+    let parts = [text(of: figure.value), place.isEmpty && hasFailures ? "with failures" : place]
+    let phrase =
+      parts.filter { !$0.isEmpty }.joined(separator: " ") + (isOngoing ? ", ongoing" : "")
+    return isBrief ? phrase : "it is " + phrase
   }
 
   /// Returns `value` rounded, unless it would then look like the limit or read as "none".

@@ -128,8 +128,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .timersMustFail: "A Kubernetes timer is so short that healthy nodes or managers must fail."
     case .unavailableDatabase: "The real products do not offer this kind of replication."
     case .lenientPass:
-      "A limit is met only because it pools regions or kinds of request, or leaves out failures. "
-        + "It would not be met with strictLimits."
+      "A limit is met only because it pools regions, loads or kinds of request, or leaves out "
+        + "failed or unfinished work. It would not be met with strictLimits."
     case .doubtfulChange:
       "A change exceeds the limit of a --fail-on rule, but the seeds cannot tell it from luck."
     }
