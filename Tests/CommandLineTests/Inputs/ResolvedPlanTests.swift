@@ -173,7 +173,10 @@ final class ResolvedPlanTests: XCTestCase {
         to("kubernetes", \.kubernetes, [KubernetesPlan()]),
         to("kubernetesServices", \.kubernetesServices, [.defaults]),
         to("gitOps", \.gitOps, GitOpsPlan()),
-      ], unseen: ["warnings", "document", "hasImpliedDuration"])
+      ],
+      unseen: [
+        "warnings", "document", "hasImpliedDuration", "suppressedWarnings", "hasStrictLimits",
+      ])
     check(
       \.regions[0],
       [
