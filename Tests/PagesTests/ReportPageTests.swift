@@ -40,7 +40,7 @@ final class ReportPageTests: XCTestCase {
     XCTAssertEqual(ScorecardTable(outcomes).best(in: .lagMedian), [], "only one has replication")
     outcomes[1].faults = []
     XCTAssertEqual(ScorecardTable(outcomes).best(in: .regionsDown), [])
-    outcomes[1].loadSignature = "another load"
+    (outcomes[1].loadSignature, outcomes[1].demandSignature) = ("another load", "another load")
     XCTAssertEqual(ScorecardTable(outcomes).best(in: .writeMedian), [])
   }
 

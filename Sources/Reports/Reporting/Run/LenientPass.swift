@@ -69,7 +69,9 @@ extension Judgement.Item {
     guard !figure.isUnbounded else {
       return metric.clause(unansweredShare: figure.unansweredShare, at: place)
     }
-    let isOngoing = figure.isOngoing || figure.isAgeOfUnfinishedWork
+    // A row of a table has room for only one remark beside the figure.
+    let isOngoing =
+      (figure.isOngoing || figure.isAgeOfUnfinishedWork) && (!isBrief || place.isEmpty)
     let hasFailures = figure.unansweredShare > 0
     let parts = [text(of: figure.value), place.isEmpty && hasFailures ? "with failures" : place]
     let phrase =
