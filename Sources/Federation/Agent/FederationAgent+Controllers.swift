@@ -18,7 +18,7 @@ extension FederationAgent {
       for event in events {
         let meaning = context.catalogue.meaning(of: event.key)
         if meaning.role == .foreign { continue }
-        spread(event, &context)
+        gossip?.handle(event, &writer, &draws, &context)
         noticeForHub(meaning, context)
         // Neither a manual edit nor its correction changes the status of a Work.
         let isEdit = costs != nil && edited.contains(event.key)
@@ -42,7 +42,7 @@ extension FederationAgent {
       outbox.removeTransactions(of: .hub)
       hub?.start(isSettled: false, context)
       queueAllCalls(context)
-      buryAll(&context)
+      gossip?.writeAllTombstones(&writer, &context)
       discardDriftAndRelist(&context)
       told = ContiguousArray(servers.indices)
     }
@@ -70,22 +70,6 @@ extension FederationAgent {
     hub?.enqueue(meaning.object, context.catalogue, at: context.now)
   }
 
-  mutating func carryOut(_ step: RemoteWriter.Step?, _ context: inout AgentContext) {
-    switch step {
-    case .commit(let number, let mutations):
-      context.effects.append(
-        .commit(
-          CommitToken(part: .writer, number: number), mutations,
-          after: setup.watches.costs.writeTime))
-    case .answer(let caller, let number) where number != 0:
-      context.effects.append(.send(.written(number), to: caller, .control))
-    case .superseded(let write, let caller):
-      context.effects.append(.ignoredWrite(write, from: caller))
-      carryOut(.answer(to: caller, number: write.number), &context)
-    case .answer, nil: break
-    }
-  }
-
   /// Handles the outcome of a local transaction.
   mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout AgentContext) {
     switch token.part {
@@ -97,9 +81,12 @@ extension FederationAgent {
         object, succeeded: hasSucceeded, context)
     case .writer:
       switch outcome {
-      case .committed: carryOut(writer.committed(token.number), &context)
+      case .committed:
+        let step = writer.committed(token.number)
+        writer.perform(step, &context)
       case .rejected:
-        carryOut(writer.rejected(token.number, context.store, context.catalogue), &context)
+        let step = writer.rejected(token.number, context.store, context.catalogue)
+        writer.perform(step, &context)
       case .unknown, .noSpace:
         guard let lost = writer.lost(token.number) else { return }
         // The caller gets the error at once, and backs off without waiting for its timeout.
@@ -109,9 +96,8 @@ extension FederationAgent {
         if calls?.purpose == .copies {
           // A hub that pushes reports for its members: it asks them again.
           calls?.add(lost.write.object, for: lost.caller, at: context.now)
-        } else if case .tombstone(let key) = lost.write.content {
-          unburied.append((key, lost.write.stamp))
         }
+        gossip?.handleFailure(of: lost.write)
       }
     case .health(let member):
       guard case .committed = outcome else { return }

@@ -130,8 +130,7 @@ extension FederationAgent {
         hub?.aggregator?.pushed(object, to: done.target, change, costs[change], context)
       }
       let report = RemoteWrite(number: 0, content: .report(object), stamp: done.write.stamp)
-      carryOut(
-        writer.receive(report, from: done.target, context.store, context.catalogue), &context)
+      writer.handle(report, from: done.target, &context)
     case .condition, .report:
       guard let (end, interval) = rollouts[object] else { return }
       if done.sentAt < end || done.write.content == .condition(object) {

@@ -29,7 +29,7 @@ extension FederationAgent {
     if !isSettled { queueAllCalls(context) }
     startHealth(start, &context)
     startPeers(isSettled: isSettled, &context)
-    startGossip(isSettled: isSettled, &context)
+    gossip?.start(isSettled: isSettled, &writer, &draws, &context)
     startDriftDetection(start, &context)
     if start != .takeover { startServers(isSettled: isSettled, &context) }
     for i in mirrors.indices {

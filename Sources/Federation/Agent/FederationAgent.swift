@@ -70,16 +70,12 @@ public struct FederationAgent: Sendable {
   var fence: Fence?
   var readiness: ReadinessReporter?
   var drift: DriftWatch?
-  var gossip: GossipAgent?
-  /// Own deletions whose stamps the store does not show yet; looked up only.
-  var unstamped: [KeyID: Revision] = [:]
-  /// Deletions whose stamps may not have been written; they are, with the next round.
-  var unburied: ContiguousArray<(key: KeyID, at: Revision)> = []
+  var gossip: GossipRole?
   /// Phases and jitter of its signs of life.
   var draws: Draws
   /// The source of the phases of all members' renewals. Agents with the same seed agree on them.
   let renewalPhases: Draws
-  var writer = RemoteWriter()
+  var writer: RemoteWriter
   /// The copies that its mirrors may still write; nil for any number.
   var copies: TokenBucket?
   /// The time until which a periodic pass over all copies uses up a rate limit.
@@ -99,6 +95,8 @@ public struct FederationAgent: Sendable {
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
     self.cluster = cluster
     self.setup = setup
+    writer = RemoteWriter(writeTime: setup.watches.costs.writeTime)
+    gossip = GossipRole(cluster, setup)
     boxedCosts = Indirect(wrappedValue: setup.placement?.rules.hubCosts)
     func draws(_ other: ClusterID, _ isServer: UInt64) -> Draws {
       Draws(
@@ -204,7 +202,9 @@ public struct FederationAgent: Sendable {
     switch input {
     case .started(let epoch, let isSettled): start(epoch, isSettled ? .settled : .whole, &context)
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
-    case .controllersStopped: (isLeader, calls, claims, gossip, peers) = (false, nil, nil, nil, nil)
+    case .controllersStopped:
+      (isLeader, calls, claims, peers) = (false, nil, nil, nil)
+      gossip?.stop()
     case .mirrorExited, .mirrorRestarted: break
     case .serversStarted:
       writer.restart()
@@ -218,7 +218,7 @@ public struct FederationAgent: Sendable {
       }
     case .message(.write(let write), let peer):
       noticeStatus(write, from: peer, context)
-      carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
+      writer.handle(write, from: peer, &context)
     case .message(.written(let number), _): answered(number, &context)
     case .message(.unwritten(let number), _): refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
@@ -244,10 +244,8 @@ public struct FederationAgent: Sendable {
       tellSwim(.acknowledged(target, round: round), &context)
     case .message(.hearsay(let rumour), _): tellSwim(.heard(rumour), &context)
     case .message(.rumours(let writes), let peer):
-      for write in writes where context.catalogue.owner(of: write.object) != cluster {
-        carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
-      }
-    case .message(.summary(let known), let peer): compare(known, of: peer, &context)
+      gossip?.receive(writes, from: peer, &writer, &context)
+    case .message(.summary(let known), let peer): gossip?.compare(with: known, of: peer, &context)
     case .message(.wanted(let keys), let peer): sendRequested(keys, to: peer, &context)
     case .message(.probe(let number), let peer):
       context.effects.append(
@@ -271,7 +269,7 @@ public struct FederationAgent: Sendable {
     if calls?.purpose == .copies {
       for key in keys { calls?.add(key, for: peer, at: context.now) }
     } else {
-      tell(peer, keys, .antiEntropy, &context)
+      gossip?.send(keys, to: peer, .antiEntropy, &context)
     }
   }
 
@@ -331,9 +329,7 @@ public struct FederationAgent: Sendable {
       correctDrift(&context)
     case .peers: wakePeers(&context)
     case .peer(let peer): probePeer(peer, .wake, &context)
-    case .gossip:
-      while let (key, revision) = unburied.popLast() { bury(key, at: revision, &context) }
-      tellGossip(.wake, &context)
+    case .gossip: gossip?.wake(&writer, &draws, &context)
     }
   }
 

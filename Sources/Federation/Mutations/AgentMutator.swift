@@ -88,7 +88,8 @@ extension FederationAgent {
         continue
       }
       if write.number != 0 { original.removeFirst() }
-      carryOut(writer.apply(write, from: caller, context.store, context.catalogue), &context)
+      let step = writer.apply(write, from: caller, context.store, context.catalogue)
+      writer.perform(step, &context)
     }
   }
 }

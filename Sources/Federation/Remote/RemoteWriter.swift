@@ -1,4 +1,5 @@
 import FedsimKeyValue
+import FedsimSimKernel
 
 /// Carries out what other clusters ask to have written here.
 struct RemoteWriter: Sendable {
@@ -10,6 +11,10 @@ struct RemoteWriter: Sendable {
   /// By number of the transaction; never iterated.
   private var jobs: [UInt64: Job] = [:]
   private var transactions: UInt64 = 0
+  /// The time that the cluster's API server adds to a write.
+  private let writeTime: SimDuration
+
+  init(writeTime: SimDuration) { self.writeTime = writeTime }
 
   /// The next step for a request.
   enum Step: Sendable {
@@ -21,9 +26,32 @@ struct RemoteWriter: Sendable {
     case superseded(RemoteWrite, from: ClusterID)
   }
 
+  /// Applies `write` unless the store has a newer version, and answers its `caller`.
+  mutating func handle(_ write: RemoteWrite, from caller: ClusterID, _ context: inout AgentContext)
+  {
+    perform(receive(write, from: caller, context.store, context.catalogue), &context)
+  }
+
+  /// Adds the effects of `step` to the context.
+  func perform(_ step: Step?, _ context: inout AgentContext) {
+    switch step {
+    case .commit(let number, let mutations):
+      context.effects.append(
+        .commit(
+          CommitToken(part: .writer, number: number), mutations,
+          after: writeTime))
+    case .answer(let caller, let number) where number != 0:
+      context.effects.append(.send(.written(number), to: caller, .control))
+    case .superseded(let write, let caller):
+      context.effects.append(.ignoredWrite(write, from: caller))
+      perform(.answer(to: caller, number: write.number), &context)
+    case .answer, nil: break
+    }
+  }
+
   /// Returns the step that applies `write`, unless its version is not newer than the stored one. A
   /// write of the stored version is applied again if the copy has been edited since.
-  mutating func receive(
+  private mutating func receive(
     _ write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
   ) -> Step {
     switch write.content {
