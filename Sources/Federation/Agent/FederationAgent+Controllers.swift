@@ -19,7 +19,7 @@ extension FederationAgent {
         let meaning = context.catalogue.meaning(of: event.key)
         if meaning.role == .foreign { continue }
         gossip?.handle(event, &writer, &draws, &context)
-        noticeForHub(meaning, context)
+        hub?.handleChange(of: meaning.object, meaning.role, &limits, context)
         // Neither a manual edit nor its correction changes the status of a Work.
         let isEdit = costs != nil && edited.contains(event.key)
         let change = isEdit ? .unchanged : self.change(in: event, meaning.role, context)
@@ -38,9 +38,7 @@ extension FederationAgent {
       }
     } else {
       // The history between is gone: everything may have changed.
-      hubCommits.removeAll()
-      outbox.removeTransactions(of: .hub)
-      hub?.start(isSettled: false, context)
+      hub?.resync(&limits, context)
       queueAllCalls(context)
       gossip?.writeAllTombstones(&writer, &context)
       discardDriftAndRelist(&context)
@@ -52,33 +50,10 @@ extension FederationAgent {
     correctDrift(&context)
   }
 
-  private mutating func noticeForHub(
-    _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
-  ) {
-    switch meaning.role {
-    case .object, .report, .deletion, .rolledOut: break
-    case .binding, .status, .work:
-      // Its own hand, or one of its transactions that was given up and took effect after all.
-      if hub?.isReconciling(meaning.object) == true { return }
-    case .cluster, .policy:
-      if hub?.isCacheSynced == true {
-        hub?.reschedule(context.catalogue) { $0.followOperators(context) }
-      }
-      return
-    case .stamp, .lease, .readiness, .foreign: return
-    }
-    hub?.enqueue(meaning.object, context.catalogue, at: context.now)
-  }
-
   /// Handles the outcome of a local transaction.
   mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout AgentContext) {
     switch token.part {
-    case .hub:
-      guard let object = hubCommits.removeValue(forKey: token.number) else { return }
-      var hasSucceeded = false
-      if case .committed = outcome { hasSucceeded = true }
-      hub?.ended(
-        object, succeeded: hasSucceeded, context)
+    case .hub, .health: hub?.commitEnded(token, succeeded: outcome == .committed, &context)
     case .writer:
       switch outcome {
       case .committed:
@@ -93,16 +68,9 @@ extension FederationAgent {
         if case .noSpace = outcome, let error = AgentMessage.write(lost.write).refusal {
           context.effects.append(.send(error, to: lost.caller, .control))
         }
-        if calls?.purpose == .copies {
-          // A hub that pushes reports for its members: it asks them again.
-          calls?.add(lost.write.object, for: lost.caller, at: context.now)
-        }
+        hub?.pushAgain([lost.write.object], to: lost.caller, at: context.now)
         gossip?.handleFailure(of: lost.write)
       }
-    case .health(let member):
-      guard case .committed = outcome else { return }
-      let time = SimTime(nanoseconds: Int64(bitPattern: token.number))
-      judge(member, .renewed(sentAt: time), &context)
     case .mirror, .server, .calls, .gossip, .fence, .drift, .peers, .peer: break
     }
   }

@@ -35,12 +35,6 @@ extension FederationAgent {
     _ context: AgentContext
   ) {
     switch (calls?.purpose, meaning.role) {
-    case (.copies, .work(let member)):
-      // A real hub compares first, so a restart does not repeat the writes that have succeeded.
-      if let costs, context.hasApplied(meaning.object, in: member) {
-        return limits.record(events: costs.restartEvents, at: context.now)
-      }
-      calls?.add(meaning.object, for: member, at: context.now)
     case (.reports, .object):
       guard context.catalogue.owner(of: key) == setup.center else { return }
       if setup.strategy.hasPullAgents {
@@ -82,7 +76,7 @@ extension FederationAgent {
   /// effects begin at the index `first`.
   mutating func accountForCalls(ofMirror i: Int, from first: Int, _ context: inout AgentContext) {
     if hub != nil, setup.relaysServices, costs?.relay != nil {
-      relayCommits(from: first, &context)
+      hub?.relayCommits(from: first, &limits, &context)
     } else {
       limits.count(local: mirrors[i].uncountedCalls)
     }
@@ -110,12 +104,14 @@ extension FederationAgent {
 
   /// Handles a call whose connection was refused.
   mutating func refused(_ number: UInt64, at now: SimTime) {
+    hub?.handleRefusal(of: number, at: now)
     calls?.refused(number, at: now)
     claims?.refused(number, at: now)
   }
 
   /// Handles the answer to a call. A copy that a hub has pushed counts as reported by its member.
   mutating func answered(_ number: UInt64, _ context: inout AgentContext) {
+    hub?.handleResponse(to: number, &writer, &limits, &context)
     if let claim = claims?.answered(number, at: context.now, &limits), let i = ordersMirror {
       if !claim.write.isLimited { limits.count(remote: 1) }
       mirrors[i].claims[claim.write.object]? = true
@@ -124,13 +120,6 @@ extension FederationAgent {
     guard let done = calls?.answered(number, at: context.now, &limits) else { return }
     let object = done.write.object
     switch done.write.content {
-    case .copy(_, let value):
-      if let costs, value != nil {
-        let change = context.pushedChange(of: object, in: done.target)
-        hub?.aggregator?.pushed(object, to: done.target, change, costs[change], context)
-      }
-      let report = RemoteWrite(number: 0, content: .report(object), stamp: done.write.stamp)
-      writer.handle(report, from: done.target, &context)
     case .condition, .report:
       guard let (end, interval) = rollouts[object] else { return }
       if done.sentAt < end || done.write.content == .condition(object) {
@@ -138,7 +127,7 @@ extension FederationAgent {
       }
       rollouts[object] = nil
       queueReadinessReport(of: object, context)
-    case .readiness, .tombstone, .claim: break
+    case .copy, .readiness, .tombstone, .claim: break
     }
   }
 }
@@ -174,7 +163,6 @@ private struct CallPlanner {
   func turn(of key: KeyID, for target: ClusterID, _ change: CopyChange?, _ context: AgentContext)
     -> RemoteCalls.Turn
   {
-    if pushes { return push(of: key, to: target, context) }
     let statusEvents = costs?.aggregation?.statusChange.events ?? 0
     if case (.readiness, let workload) = context.catalogue.meaning(of: key) {
       guard let status = workloads[workload] else { return .nothing }
@@ -200,25 +188,4 @@ private struct CallPlanner {
     return .write(context.now < end ? .condition(key) : .report(key), stamp: reflected, script)
   }
 
-  private func push(of object: KeyID, to member: ClusterID, _ context: AgentContext)
-    -> RemoteCalls.Turn
-  {
-    guard let work = context.record(.work(member), of: object) else { return .nothing }
-    var script = RemoteCalls.Script()
-    if let costs {
-      let delivery = costs[context.pushedChange(of: object, in: member)]
-      (script.localBefore, script.localAfter) = (delivery.before, delivery.after)
-      (script.remoteBefore, script.events) = (costs.memberReads, delivery.events)
-    }
-    return .write(
-      .copy(object, work.value.isRemoval ? nil : work.value), stamp: work.modRevision, script)
-  }
-}
-
-extension AgentContext {
-  /// Returns what a push of the current Work does to the copy of `object` in `member`.
-  fileprivate func pushedChange(of object: KeyID, in member: ClusterID) -> CopyChange {
-    if record(.work(member), of: object)?.value.isRemoval != false { return .removed }
-    return record(.report(member), of: object) == nil ? .new : .changed
-  }
 }

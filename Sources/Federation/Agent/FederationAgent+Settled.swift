@@ -17,7 +17,7 @@ extension FederationAgent {
     let fence = Mutation.put(
       catalogue.key(.stamp, of: object),
       Value(identity: stamp, sizeInBytes: MirrorCursor.sizeInBytes))
-    guard let hub else {
+    guard let hub = hub?.pipeline else {
       let isStamped = setup.strategy.carrier == .gossip
       return (0..<setup.clusterCount).map { ClusterID($0) }
         .filter {

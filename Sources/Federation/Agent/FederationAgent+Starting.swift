@@ -15,16 +15,13 @@ extension FederationAgent {
 
   mutating func start(_ epoch: UInt32, _ start: Start, _ context: inout AgentContext) {
     let isSettled = start == .settled
-    (isLeader, workloads, alarms) = (true, [:], (WakeTimer(), WakeTimer()))
+    (isLeader, workloads, callTimer) = (true, [:], WakeTimer())
     if start != .takeover { writer.restart() }
     fence?.start(epoch: epoch)
-    hubCommits.removeAll()
-    (outbox, rollouts) = (HubOutbox(), [:])
+    rollouts = [:]
     limits.restart()
-    hubCommitCount = UInt64(epoch) << 32
     seen = context.store.revision
-    if costs?.syncsPairs == true { hub?.settings.controllers = .recordKeeping }
-    hub?.start(isSettled: isSettled, context)
+    hub?.start(epoch: epoch, isSettled: isSettled, &limits, &context)
     startCalls(epoch, context)
     if !isSettled { queueAllCalls(context) }
     startHealth(start, &context)
@@ -64,20 +61,14 @@ extension FederationAgent {
       )
       return
     }
-    let fallback = costs?.syncsPairs == true ? setup.agents.limit : nil
-    limits = CallLimits(
-      local: costs?.capacity ?? setup.placement?.controllers.ownWrites ?? fallback,
-      remote: setup.agents.limit)
-    limits.eventTime = costs?.callTime ?? .zero
+    limits = hub?.makeLimits() ?? limits
     // Relayed copies spend the limit of the hub's controllers instead of one of their own.
     if setup.relaysServices, costs?.relay != nil { copies = nil }
   }
 
   private mutating func startCalls(_ epoch: UInt32, _ context: AgentContext) {
     (calls, claims) = (nil, nil)
-    if hub?.settings.pushes == true {
-      calls = RemoteCalls(.copies, setup.agents, callTime: costs?.callTime ?? .zero, epoch: epoch)
-    } else if setup.strategy.hasPullAgents, setup.center != cluster {
+    if setup.strategy.hasPullAgents, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, workers: costs?.reportWorkers, epoch: epoch)
       if let costs, costs.new.before > 0 {
         claims = RemoteCalls(.claims, setup.agents, workers: costs.claimWorkers, epoch: epoch)

@@ -32,18 +32,10 @@ extension FederationAgent {
   /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
   public var hubBlocker: ProgressBlocker? {
-    let blocker = blockerOfLongerQueue
+    let blocker = hub?.blocker
     // Further workers would only wait for the same tokens.
     if case .workers = blocker, limits.isThrottled { return .callLimit }
     return blocker
-  }
-
-  private var blockerOfLongerQueue: ProgressBlocker? {
-    guard let hub else { return nil }
-    guard hub.isCacheSynced else { return .listing }
-    if let calls, calls.waitingCount > hub.waitingCount { return calls.blocker }
-    if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
-    return hub.areWorkersBusy ? .workers : calls?.blocker
   }
 
   /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
@@ -106,12 +98,14 @@ extension FederationAgent {
     return servers[i].window.retransmitAt
   }
 
-  /// Returns whether this agent has used up the retries of a write to `target`.
-  package func hasGivenUp(on target: ClusterID) -> Bool { calls?.hasGivenUp(on: target) ?? false }
+  /// Returns whether this hub has used up the retries of a write to `target`.
+  package func hasGivenUp(on target: ClusterID) -> Bool {
+    hub?.pushes?.hasGivenUp(on: target) ?? false
+  }
 
-  /// Returns whether a call that this agent sent to `target` before `time` is still unanswered.
+  /// Returns whether a call that this hub sent to `target` before `time` is still unanswered.
   package func awaitsCall(to target: ClusterID, sentBefore time: SimTime) -> Bool {
-    calls?.hasCallInFlight(to: target, sentBefore: time) ?? false
+    hub?.pushes?.hasCallInFlight(to: target, sentBefore: time) ?? false
   }
 
   /// Returns whether the mirror of `source` has a connection that has not failed.
@@ -129,23 +123,22 @@ extension FederationAgent {
 
   /// The number of objects that wait for a worker or for a call to a member cluster; nil if this is
   /// not a hub.
-  public var backlog: Int? {
-    guard let waiting = hub?.waitingCount else { return nil }
-    return waiting + (calls?.waitingCount ?? 0)
-  }
+  public var backlog: Int? { hub?.backlog }
 
   /// Returns whether this hub has yet to move objects as the records in its `store` demand.
   public func isMoving(_ store: Store, _ catalogue: ObjectCatalogue) -> Bool {
-    hub?.scheduler.isMoving(store, catalogue) ?? false
+    hub?.pipeline.scheduler.isMoving(store, catalogue) ?? false
   }
 
   /// Returns the member clusters that this hub has chosen for `object`, or would choose now.
   public func intendedClusters(of object: KeyID, _ catalogue: ObjectCatalogue) -> [ClusterID] {
-    guard let chosen = hub?.scheduler.targets[object] else { return [] }
+    guard let chosen = hub?.pipeline.scheduler.targets[object] else { return [] }
     return chosen.isEmpty
-      ? hub?.scheduler.choice(for: object, current: [], catalogue) ?? [] : chosen
+      ? hub?.pipeline.scheduler.choice(for: object, current: [], catalogue) ?? [] : chosen
   }
 
   /// Returns the member clusters of a hub's `object`, in the order in which waves reach them.
-  public func rolloutOrder(of object: KeyID) -> [ClusterID] { hub?.scheduler.targets[object] ?? [] }
+  public func rolloutOrder(of object: KeyID) -> [ClusterID] {
+    hub?.pipeline.scheduler.targets[object] ?? []
+  }
 }

@@ -52,7 +52,7 @@ public struct FederationAgent: Sendable {
   var servers: ContiguousArray<WatchServer>
   /// By cluster, the place of its server plus one.
   private var serverPlaces: ContiguousArray<UInt16>
-  var hub: HubPipeline?
+  var hub: HubRole?
   var calls: RemoteCalls?
   /// The calls that an agent makes to the hub before it writes a copy.
   var claims: RemoteCalls?
@@ -64,7 +64,6 @@ public struct FederationAgent: Sendable {
   var rollouts: [KeyID: (end: SimTime, interval: SimDuration)] = [:]
   /// The schedule on which an agent checks for reports to send, if not at once.
   var reportLooks: PollSchedule?
-  var health: HealthWatch?
   var peers: PeerRoster?
   /// Of a member of a hub.
   var fence: Fence?
@@ -73,29 +72,24 @@ public struct FederationAgent: Sendable {
   var gossip: GossipRole?
   /// Phases and jitter of its signs of life.
   var draws: Draws
-  /// The source of the phases of all members' renewals. Agents with the same seed agree on them.
-  let renewalPhases: Draws
+  let seed: UInt64
   var writer: RemoteWriter
   /// The copies that its mirrors may still write; nil for any number.
   var copies: TokenBucket?
   /// The time until which a periodic pass over all copies uses up a rate limit.
   public private(set) var periodicWorkEnd: SimTime = .zero
-  /// A hub's transactions that wait until it may write them, the first first.
-  var outbox: HubOutbox = HubOutbox()
-  /// By number of a hub's transaction, its object; never iterated.
-  var hubCommits: [UInt64: KeyID] = [:]
-  var hubCommitCount: UInt64 = 0
   /// The revision up to which the own store's history was looked at.
   var seen = Revision(0)
   /// Servers that have been told of the news under way, by place.
   var toldAt: ContiguousArray<Revision>
-  var alarms: (hub: WakeTimer, calls: WakeTimer) = (WakeTimer(), WakeTimer())
+  var callTimer: WakeTimer = WakeTimer()
 
   /// Creates the agent of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
     self.cluster = cluster
     self.setup = setup
     writer = RemoteWriter(writeTime: setup.watches.costs.writeTime)
+    hub = HubRole(cluster, setup, seed: seed)
     gossip = GossipRole(cluster, setup)
     boxedCosts = Indirect(wrappedValue: setup.placement?.rules.hubCosts)
     func draws(_ other: ClusterID, _ isServer: UInt64) -> Draws {
@@ -133,7 +127,7 @@ public struct FederationAgent: Sendable {
     }
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
-    renewalPhases = Draws(seed: seed, .federation, 0, 6)
+    self.seed = seed
     copies = setup.watches.costs.isLimited ? setup.watches.writes.map { TokenBucket($0) } : nil
     if mirrors.count > 1 {
       mirrorIndexes = ContiguousArray(repeating: nil, count: setup.clusterCount)
@@ -144,15 +138,6 @@ public struct FederationAgent: Sendable {
       readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
     if setup.authority != nil { setUpCalls() }
-    if let placement = setup.placement, setup.authority == cluster {
-      hub = HubPipeline(cluster, placement, inSequence: setup.watches.costs.writesWorksInSequence)
-
-      health = placement.health.map {
-        HealthWatch(
-          $0, clusterCount: setup.clusterCount,
-          draws: Draws(seed: seed, .federation, UInt64(cluster.index), 3))
-      }
-    }
   }
 
   /// Meets `input`. `store` is that of the member it reads. O(what is new).
@@ -204,6 +189,7 @@ public struct FederationAgent: Sendable {
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
     case .controllersStopped:
       (isLeader, calls, claims, peers) = (false, nil, nil, nil)
+      hub?.stop()
       gossip?.stop()
     case .mirrorExited, .mirrorRestarted: break
     case .serversStarted:
@@ -217,26 +203,23 @@ public struct FederationAgent: Sendable {
         step(server: i, .message(message), &context)
       }
     case .message(.write(let write), let peer):
-      noticeStatus(write, from: peer, context)
+      if isLeader { hub?.handleStatus(write, from: peer, context) }
       writer.handle(write, from: peer, &context)
     case .message(.written(let number), _): answered(number, &context)
     case .message(.unwritten(let number), _): refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
-      // The hub's own clock says how old that is.
-      renewLease(of: peer, sentAt: time - (setup.clockOffsets[cluster] ?? .zero), &context)
-    case .message(.unready(let time), let peer):
-      let sentAt = time - (setup.clockOffsets[cluster] ?? .zero)
-      judge(peer, .unready(sentAt: sentAt), &context)
+      hub?.renewLease(of: peer, timestamp: time, &context)
+    case .message(.unready(let time), let peer): hub?.handleUnready(peer, timestamp: time, &context)
     case .message(.probed(let number), let peer):
-      judge(peer, .probeAnswered(number), &context)
+      hub?.updateHealth(of: peer, .probeAnswered(number), &context)
       answered(probe: number, by: peer, &context)
     case .message(.probedHub(let number, let revision), _):
       fence?.answered(number, ordersUpTo: revision)
     case .message(.refused(let number), let peer):
-      judge(peer, .probeFailed(number), &context)
+      hub?.updateHealth(of: peer, .probeFailed(number), &context)
       answered(probe: number, by: peer, &context)
     case .message(.unreached(let number), let peer):
-      judge(peer, .probeFailed(number), &context)
+      hub?.updateHealth(of: peer, .probeFailed(number), &context)
       probePeer(peer, .probeFailed(number), &context)
     case .message(.vouch(let target, let round), let peer):
       probe(target, round: round, for: peer, &context)
@@ -251,7 +234,7 @@ public struct FederationAgent: Sendable {
       context.effects.append(
         .send(answer(toProbe: number, of: peer, context.store), to: peer, .heartbeat))
       remind(peer, &context)
-    case .committed(let token, let revision): ended(token, .committed(at: revision), &context)
+    case .committed(let token, _): ended(token, .committed, &context)
     case .rejected(let token): ended(token, .rejected, &context)
     case .outcomeUnknown(let token): ended(token, .unknown, &context)
     case .noSpace(let token): ended(token, .noSpace, &context)
@@ -266,19 +249,11 @@ public struct FederationAgent: Sendable {
   ) {
     let refused = keys.count { !context.catalogue.isShared($0, with: peer) }
     if refused > 0 { context.effects.append(.refused(refused, to: peer)) }
-    if calls?.purpose == .copies {
-      for key in keys { calls?.add(key, for: peer, at: context.now) }
-    } else {
-      gossip?.send(keys, to: peer, .antiEntropy, &context)
-    }
+    hub?.pushAgain(keys, to: peer, at: context.now)
+    gossip?.send(keys, to: peer, .antiEntropy, &context)
   }
 
-  enum Outcome {
-    case committed(at: Revision)
-    case rejected
-    case unknown
-    case noSpace
-  }
+  enum Outcome { case committed, rejected, unknown, noSpace }
 
   func server(for cluster: ClusterID) -> Int? {
     let place = Int(cluster.index)
@@ -316,9 +291,10 @@ public struct FederationAgent: Sendable {
     switch part {
     case .server(let importer):
       if let i = server(for: importer) { step(server: i, .wake, &context) }
-    case .hub: alarms.hub.recordWake(at: context.now)
+    case .hub: hub?.wakeControllers(at: context.now)
     case .calls:
-      alarms.calls.recordWake(at: context.now)
+      hub?.wakeCalls(at: context.now)
+      callTimer.recordWake(at: context.now)
       calls?.meetDeadlines(at: context.now)
       claims?.meetDeadlines(at: context.now)
     case .mirror, .writer: break
@@ -336,16 +312,11 @@ public struct FederationAgent: Sendable {
   /// Lets the controllers begin what they can, and be woken for the rest.
   mutating func work(_ context: inout AgentContext) {
     if fence?.isDown == true { resumeIfCaughtUp(&context) }
-    workAsHub(&context)
+    hub?.work(isBehind: context.store.revision < seen, &limits, &context)
     workOnCalls(&context)
-    // Where its store is behind what it has seen, it goes on once that has caught up.
-    if seen <= context.store.revision, let time = hub?.nextStart() {
-      let next = min(time, outbox.nextReleaseTime)
-      alarms.hub.scheduleWake(.hub, at: next, now: context.now, into: &context.effects)
-    }
     if var time = calls?.nextDeadline() {
       time = min(time, claims?.nextDeadline() ?? time)
-      alarms.calls.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
+      callTimer.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
     }
   }
 }

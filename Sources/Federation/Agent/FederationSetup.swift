@@ -130,3 +130,17 @@ public struct FederationSetup: Equatable, Sendable {
     }
   }
 }
+
+extension FederationSetup {
+  /// Returns the time since `member` last renewed its lease when a settled run begins, or nil if
+  /// the hub does not judge a lease by the time of its renewal. The hub and the member must use the
+  /// same age, or the first two renewals could be up to two periods apart.
+  func initialLeaseAge(of member: ClusterID, seed: UInt64) -> SimDuration? {
+    guard let rule = placement?.health, let renewals = rule.renewals,
+      case .listening(let detector) = rule.detector, detector.rule.basis == .sending
+    else { return nil }
+    let phases = Draws(seed: seed, .federation, 0, 6)
+    return phases.phase(ofTimer: UInt64(member.index), below: renewals.period)
+  }
+
+}

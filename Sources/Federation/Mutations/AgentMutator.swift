@@ -41,7 +41,7 @@ public struct AgentMutator: Sendable {
     case .acceptsStaleWrites: agent.applyIgnoredWrites(&context) { _ in true }
     case .acceptsStaleReadiness:
       agent.applyIgnoredWrites(&context) { if case .readiness = $0 { true } else { false } }
-    case .trustsCache: agent.hub?.skipCacheSyncWait(context)
+    case .trustsCache: agent.hub?.pipeline.skipCacheSyncWait(context)
     case .expiresTombstones(let age): expireTombstones(after: age, input, since: seen, &context)
     case .cursorRunsAhead: break
     }
