@@ -20,10 +20,7 @@ extension FederationAgent {
         if meaning.role == .foreign { continue }
         gossip?.handle(event, &writer, &draws, &context)
         hub?.handleChange(of: meaning.object, meaning.role, &limits, context)
-        // Neither a manual edit nor its correction changes the status of a Work.
-        let isEdit = costs != nil && edited.contains(event.key)
-        let change = isEdit ? .unchanged : self.change(in: event, meaning.role, context)
-        noticeForCalls(event.key, meaning, after: change, context)
+        member?.handle(event, isManualEdit: edited.contains(event.key), &draws, context)
         if tellsOnlyOfOwn, context.catalogue.owner(of: event.key) == cluster { tellsAll = true }
         // What a hub passes on is news to everybody.
         if setup.relaysServices, let owner = context.catalogue.owner(of: event.key) {
@@ -39,7 +36,7 @@ extension FederationAgent {
     } else {
       // The history between is gone: everything may have changed.
       hub?.resync(&limits, context)
-      queueAllCalls(context)
+      member?.queueAllReports(&limits, &draws, context)
       gossip?.writeAllTombstones(&writer, &context)
       discardDriftAndRelist(&context)
       told = ContiguousArray(servers.indices)

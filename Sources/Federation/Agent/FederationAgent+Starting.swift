@@ -15,16 +15,12 @@ extension FederationAgent {
 
   mutating func start(_ epoch: UInt32, _ start: Start, _ context: inout AgentContext) {
     let isSettled = start == .settled
-    (isLeader, workloads, callTimer) = (true, [:], WakeTimer())
+    isLeader = true
     if start != .takeover { writer.restart() }
-    fence?.start(epoch: epoch)
-    rollouts = [:]
     limits.restart()
     seen = context.store.revision
     hub?.start(epoch: epoch, isSettled: isSettled, &limits, &context)
-    startCalls(epoch, context)
-    if !isSettled { queueAllCalls(context) }
-    startHealth(start, &context)
+    member?.start(epoch: epoch, start, &limits, &draws, &context)
     startPeers(isSettled: isSettled, &context)
     gossip?.start(isSettled: isSettled, &writer, &draws, &context)
     startDriftDetection(start, &context)
@@ -43,8 +39,14 @@ extension FederationAgent {
     correctDrift(&context)
   }
 
-  mutating func startServers(isSettled: Bool, _ context: inout AgentContext) {
+  mutating func stopControllers() {
+    (isLeader, peers) = (false, nil)
+    hub?.stop()
+    member?.stop()
+    gossip?.stop()
+  }
 
+  mutating func startServers(isSettled: Bool, _ context: inout AgentContext) {
     for i in servers.indices {
       step(server: i, .restarted, &context)
       servers[i].hasBeenRunning = isSettled
@@ -55,37 +57,14 @@ extension FederationAgent {
   mutating func setUpCalls() {
     guard cluster == setup.center else {
       limits = CallLimits(remote: setup.agents.limit, eventsTo: setup.center)
-      guard let i = ordersMirror, let costs else { return }
+      guard let i = ordersMirror, let costs = setup.placement?.rules.hubCosts else { return }
       (mirrors[i].claimsNew, mirrors[i].claimsChanged) = (
         costs.new.before > 0, costs.changed.before > 0
       )
       return
     }
     limits = hub?.makeLimits() ?? limits
-    // Relayed copies spend the limit of the hub's controllers instead of one of their own.
-    if setup.relaysServices, costs?.relay != nil { copies = nil }
-  }
-
-  private mutating func startCalls(_ epoch: UInt32, _ context: AgentContext) {
-    (calls, claims) = (nil, nil)
-    if setup.strategy.hasPullAgents, setup.center != cluster {
-      calls = RemoteCalls(.reports, setup.agents, workers: costs?.reportWorkers, epoch: epoch)
-      if let costs, costs.new.before > 0 {
-        claims = RemoteCalls(.claims, setup.agents, workers: costs.claimWorkers, epoch: epoch)
-      }
-      reportLooks = setup.agents.reportEvery.map { period in
-        PollSchedule(
-          period: period, jitterPerMille: ControllerSettings.reportJitter,
-          first: context.now + draws.duration(below: period))
-      }
-    } else if hub == nil, setup.placement?.tracksReadiness == true {
-      // These calls stand for the hub's watch of the member's Deployments, so they are repeated
-      // with the backoff of a watch.
-      var watch = setup.agents
-      let backoff = setup.watches.backoff
-      watch.retry = RetryPolicy(base: backoff.lowerBound, longest: backoff.upperBound)
-      calls = RemoteCalls(.reports, watch, epoch: epoch)
-    }
+    if hub?.paysForRelays == true { copies = nil }
   }
 }
 

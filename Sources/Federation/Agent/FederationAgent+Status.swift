@@ -48,7 +48,7 @@ extension FederationAgent {
     }
     if mirrors[i].debouncedUntil < .distantFuture { return .debounce }
     if mirrors[i].waitsForClaim {
-      switch claims?.blocker {
+      switch member?.claimBlocker {
       case .callLimit: return .callLimit
       default: return .claims
       }

@@ -42,37 +42,23 @@ public struct FederationAgent: Sendable {
   public var isServing = true
   /// Whether the controllers run. Without them, the agent does only what API servers do.
   public internal(set) var isLeader: Bool = true
-  /// The latest status of each workload in this cluster. Never iterated.
-  var workloads: [KeyID: WorkloadStatus] = [:]
-  /// The time of the next heartbeat, if timers of an earlier leader may still fire.
-  var nextRenewal: SimTime?
   var mirrors: ContiguousArray<PeerMirror>
   /// The index of each cluster's mirror; empty unless there are several mirrors.
   private var mirrorIndexes: ContiguousArray<UInt16?> = []
   var servers: ContiguousArray<WatchServer>
   /// By cluster, the place of its server plus one.
   private var serverPlaces: ContiguousArray<UInt16>
+  /// The cluster's role, of which it has at most one. A peer or a broker needs only its mirrors
+  /// and servers.
   var hub: HubRole?
-  var calls: RemoteCalls?
-  /// The calls that an agent makes to the hub before it writes a copy.
-  var claims: RemoteCalls?
-  var limits: CallLimits = CallLimits()
-  /// The calls of the real system; nil without a preset that has a hub.
-  let boxedCosts: Indirect<HubCosts?>
-  var costs: HubCosts? { @_transparent _read { yield boxedCosts.wrappedValue } }
-  /// The workloads whose status is still changing after a write of their copy. Never iterated.
-  var rollouts: [KeyID: (end: SimTime, interval: SimDuration)] = [:]
-  /// The schedule on which an agent checks for reports to send, if not at once.
-  var reportLooks: PollSchedule?
-  var peers: PeerRoster?
-  /// Of a member of a hub.
-  var fence: Fence?
-  var readiness: ReadinessReporter?
-  var drift: DriftWatch?
+  var member: MemberRole?
   var gossip: GossipRole?
-  /// Phases and jitter of its signs of life.
+  /// The rate limits of a hub or of its member's agent.
+  var limits: CallLimits = CallLimits()
+  var peers: PeerRoster?
+  var drift: DriftWatch?
+  /// The random stream for the phases and the jitter of all timers.
   var draws: Draws
-  let seed: UInt64
   var writer: RemoteWriter
   /// The copies that its mirrors may still write; nil for any number.
   var copies: TokenBucket?
@@ -82,7 +68,6 @@ public struct FederationAgent: Sendable {
   var seen = Revision(0)
   /// Servers that have been told of the news under way, by place.
   var toldAt: ContiguousArray<Revision>
-  var callTimer: WakeTimer = WakeTimer()
 
   /// Creates the agent of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
@@ -90,8 +75,8 @@ public struct FederationAgent: Sendable {
     self.setup = setup
     writer = RemoteWriter(writeTime: setup.watches.costs.writeTime)
     hub = HubRole(cluster, setup, seed: seed)
+    member = MemberRole(cluster, setup, seed: seed)
     gossip = GossipRole(cluster, setup)
-    boxedCosts = Indirect(wrappedValue: setup.placement?.rules.hubCosts)
     func draws(_ other: ClusterID, _ isServer: UInt64) -> Draws {
       Draws(
         seed: seed, .federation, UInt64(cluster.index) << 16 | UInt64(other.index), isServer)
@@ -127,15 +112,10 @@ public struct FederationAgent: Sendable {
     }
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
-    self.seed = seed
     copies = setup.watches.costs.isLimited ? setup.watches.writes.map { TokenBucket($0) } : nil
     if mirrors.count > 1 {
       mirrorIndexes = ContiguousArray(repeating: nil, count: setup.clusterCount)
       for i in mirrors.indices { mirrorIndexes[Int(mirrors[i].origin.index)] = UInt16(i) }
-    }
-    if let authority = setup.authority, authority != cluster {
-      fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
-      readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
     if setup.authority != nil { setUpCalls() }
   }
@@ -188,16 +168,13 @@ public struct FederationAgent: Sendable {
     case .started(let epoch, let isSettled): start(epoch, isSettled ? .settled : .whole, &context)
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
     case .controllersStopped:
-      (isLeader, calls, claims, peers) = (false, nil, nil, nil)
-      hub?.stop()
-      gossip?.stop()
+      stopControllers()
     case .mirrorExited, .mirrorRestarted: break
     case .serversStarted:
       writer.restart()
       startServers(isSettled: false, &context)
     case .workloadChanged(let object, let status):
-      workloads[object] = status
-      queueReadinessReport(of: object, context)
+      member?.update(object, to: status, &draws, context)
     case .message(.stream(let message), let peer):
       if message.isForServer, let i = server(for: peer) {
         step(server: i, .message(message), &context)
@@ -205,8 +182,10 @@ public struct FederationAgent: Sendable {
     case .message(.write(let write), let peer):
       if isLeader { hub?.handleStatus(write, from: peer, context) }
       writer.handle(write, from: peer, &context)
-    case .message(.written(let number), _): answered(number, &context)
-    case .message(.unwritten(let number), _): refused(number, at: context.now)
+    case .message(.written(let number), _): handleResponse(to: number, &context)
+    case .message(.unwritten(let number), _):
+      hub?.handleRefusal(of: number, at: context.now)
+      member?.handleRefusal(of: number, at: context.now)
     case .message(.renewal(let time), let peer):
       hub?.renewLease(of: peer, timestamp: time, &context)
     case .message(.unready(let time), let peer): hub?.handleUnready(peer, timestamp: time, &context)
@@ -214,7 +193,7 @@ public struct FederationAgent: Sendable {
       hub?.updateHealth(of: peer, .probeAnswered(number), &context)
       answered(probe: number, by: peer, &context)
     case .message(.probedHub(let number, let revision), _):
-      fence?.answered(number, ordersUpTo: revision)
+      member?.heartbeat?.handleResponse(toProbe: number, worksUpTo: revision)
     case .message(.refused(let number), let peer):
       hub?.updateHealth(of: peer, .probeFailed(number), &context)
       answered(probe: number, by: peer, &context)
@@ -243,6 +222,21 @@ public struct FederationAgent: Sendable {
     }
   }
 
+  private mutating func handleResponse(to call: UInt64, _ context: inout AgentContext) {
+    hub?.handleResponse(to: call, &writer, &limits, &context)
+    guard let claimed = member?.handleResponse(to: call, &limits, &draws, context),
+      let i = ordersMirror
+    else { return }
+    mirrors[i].claims[claimed]? = true
+    step(mirror: i, .wake, &context)
+  }
+
+  private func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> AgentMessage {
+    guard isServing else { return .refused(number) }
+    guard hub != nil, let i = server(for: peer) else { return .probed(number) }
+    return .probedHub(number, ordersUpTo: servers[i].lastNews(in: store))
+  }
+
   /// Sends `peer` the objects that it has requested, and reports those that it may not have.
   private mutating func sendRequested(
     _ keys: [KeyID], to peer: ClusterID, _ context: inout AgentContext
@@ -261,7 +255,6 @@ public struct FederationAgent: Sendable {
     return Int(serverPlaces[place]) - 1
   }
 
-  /// There are few, or they are all there are.
   /// Returns the index of the mirror of `cluster`; nil if there is none.
   func mirror(of cluster: ClusterID) -> Int? {
     guard mirrorIndexes.isEmpty else { return mirrorIndexes[Int(cluster.index)].map(Int.init) }
@@ -282,6 +275,22 @@ public struct FederationAgent: Sendable {
     periodicWorkEnd = max(periodicWorkEnd, mirrors[i].periodicWorkEnd)
   }
 
+  /// Counts the calls of the mirror `i`, and queues those that its step has made necessary. Its
+  /// effects begin at the index `first`.
+  private mutating func accountForCalls(
+    ofMirror i: Int, from first: Int, _ context: inout AgentContext
+  ) {
+    if hub?.paysForRelays == true {
+      hub?.relayCommits(from: first, &limits, &context)
+    } else {
+      limits.count(local: mirrors[i].uncountedCalls)
+    }
+    mirrors[i].uncountedCalls = 0
+    guard !mirrors[i].newClaims.isEmpty else { return }
+    member?.claim(mirrors[i].newClaims, at: context.now)
+    mirrors[i].newClaims = []
+  }
+
   mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout AgentContext) {
     servers[i].passOver(to: min(seen, context.store.revision))
     servers[i].step(input, &context)
@@ -294,12 +303,12 @@ public struct FederationAgent: Sendable {
     case .hub: hub?.wakeControllers(at: context.now)
     case .calls:
       hub?.wakeCalls(at: context.now)
-      callTimer.recordWake(at: context.now)
-      calls?.meetDeadlines(at: context.now)
-      claims?.meetDeadlines(at: context.now)
+      member?.wakeCalls(at: context.now)
     case .mirror, .writer: break
-    case .health(let peer): wakeHealth(peer, &context)
-    case .fence: lookAtFence(&context)
+    case .health(let peer):
+      hub?.checkHealth(of: peer, isServing: isServing, &context)
+      member?.heartbeat?.renew(isServing: isServing, &draws, &context)
+    case .fence: member?.heartbeat?.checkFence(&context)
     case .drift:
       drift?.alarm.recordWake(at: context.now)
       correctDrift(&context)
@@ -311,12 +320,13 @@ public struct FederationAgent: Sendable {
 
   /// Lets the controllers begin what they can, and be woken for the rest.
   mutating func work(_ context: inout AgentContext) {
-    if fence?.isDown == true { resumeIfCaughtUp(&context) }
     hub?.work(isBehind: context.store.revision < seen, &limits, &context)
-    workOnCalls(&context)
-    if var time = calls?.nextDeadline() {
-      time = min(time, claims?.nextDeadline() ?? time)
-      callTimer.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
+    guard member != nil else { return }
+    let hubMirror = mirror(of: setup.center)
+    if let hubMirror, let reached = mirrors[hubMirror].cursor.reflected {
+      member?.heartbeat?.resumeIfCaughtUp(with: reached, &context)
     }
+    let leastRevision = hubMirror.map { mirrors[$0].tornUntil }
+    member?.work(leastRevision: leastRevision, &limits, &context)
   }
 }

@@ -10,6 +10,8 @@ struct HubRole: Sendable {
   let boxedCosts: Indirect<HubCosts?>
   var costs: HubCosts? { @_transparent _read { yield boxedCosts.wrappedValue } }
   let seed: UInt64
+  /// Whether relayed exports spend the limit of the hub's controllers instead of one of their own.
+  let paysForRelays: Bool
   var pipeline: HubPipeline
   /// The failure detectors of the members; nil if the hub does not check them.
   var health: HealthWatch?
@@ -28,6 +30,7 @@ struct HubRole: Sendable {
     precondition(!settings.members.contains { $0.id == cluster }, "a hub is its own member")
     self.setup = setup
     self.seed = seed
+    paysForRelays = setup.relaysServices && settings.rules.hubCosts?.relay != nil
     boxedCosts = Indirect(wrappedValue: settings.rules.hubCosts)
     pipeline = HubPipeline(cluster, settings, inSequence: setup.watches.costs.writesWorksInSequence)
     let draws = Draws(seed: seed, .federation, UInt64(cluster.index), 3)
