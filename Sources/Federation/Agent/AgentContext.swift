@@ -1,3 +1,4 @@
+import FedsimControllers
 import FedsimKeyValue
 import FedsimSimKernel
 
@@ -8,6 +9,8 @@ struct AgentContext {
   let catalogue: ObjectCatalogue
   let now: SimTime
   var effects: [AgentEffect] = []
+  /// The rate limit that all mirrors of the cluster share; nil if there is none.
+  var copyTokens: TokenBucket?
 
   /// Returns the stored record that has `role` for `object`; nil if there is none.
   func record(_ role: ObjectRole, of object: KeyID) -> Store.KeyRecord? {

@@ -58,9 +58,8 @@ extension FederationAgent {
     guard cluster == setup.center else {
       limits = CallLimits(remote: setup.agents.limit, eventsTo: setup.center)
       guard let i = ordersMirror, let costs = setup.placement?.rules.hubCosts else { return }
-      (mirrors[i].claimsNew, mirrors[i].claimsChanged) = (
-        costs.new.before > 0, costs.changed.before > 0
-      )
+      mirrors[i].budget.claimsNew = costs.new.before > 0
+      mirrors[i].budget.claimsChanged = costs.changed.before > 0
       return
     }
     limits = hub?.makeLimits() ?? limits

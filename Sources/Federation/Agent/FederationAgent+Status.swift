@@ -42,16 +42,9 @@ extension FederationAgent {
   public func mirrorBlocker(of source: ClusterID) -> ProgressBlocker? {
     guard let i = mirror(of: source) else { return nil }
     if mirrors[i].pending?.retryAt != nil { return .retryBackoff }
-    if mirrors[i].allowedAt < .distantFuture {
-      return mirrors[i].linkAllowance?.nextToken == mirrors[i].allowedAt
-        ? .exportLimit : .writeLimit
-    }
-    if mirrors[i].debouncedUntil < .distantFuture { return .debounce }
-    if mirrors[i].waitsForClaim {
-      switch member?.claimBlocker {
-      case .callLimit: return .callLimit
-      default: return .claims
-      }
+    if let blocker = mirrors[i].budget.blocker {
+      if case (.claims, .callLimit) = (blocker, member?.claimBlocker) { return .callLimit }
+      return blocker
     }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped

@@ -227,7 +227,7 @@ public struct FederationAgent: Sendable {
     guard let claimed = member?.handleResponse(to: call, &limits, &draws, context),
       let i = ordersMirror
     else { return }
-    mirrors[i].claims[claimed]? = true
+    mirrors[i].budget.completeClaim(of: claimed)
     step(mirror: i, .wake, &context)
   }
 
@@ -264,15 +264,15 @@ public struct FederationAgent: Sendable {
   // MARK: Its parts
 
   mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout AgentContext) {
-    mirrors[i].allowance = copies
+    context.copyTokens = copies
     let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
     if isDrifting { passDeletedCopies(toMirror: i, context) }
     defer { if isDrifting { mirrors[i].missing = [] } }
     let firstEffect = context.effects.count
     mirrors[i].step(input, &context)
     if setup.authority != nil { accountForCalls(ofMirror: i, from: firstEffect, &context) }
-    copies = mirrors[i].allowance
-    periodicWorkEnd = max(periodicWorkEnd, mirrors[i].periodicWorkEnd)
+    copies = context.copyTokens
+    periodicWorkEnd = max(periodicWorkEnd, mirrors[i].budget.periodicWorkEnd)
   }
 
   /// Counts the calls of the mirror `i`, and queues those that its step has made necessary. Its
@@ -283,12 +283,12 @@ public struct FederationAgent: Sendable {
     if hub?.paysForRelays == true {
       hub?.relayCommits(from: first, &limits, &context)
     } else {
-      limits.count(local: mirrors[i].uncountedCalls)
+      limits.count(local: mirrors[i].budget.uncountedCalls)
     }
-    mirrors[i].uncountedCalls = 0
-    guard !mirrors[i].newClaims.isEmpty else { return }
-    member?.claim(mirrors[i].newClaims, at: context.now)
-    mirrors[i].newClaims = []
+    mirrors[i].budget.uncountedCalls = 0
+    guard !mirrors[i].budget.newClaims.isEmpty else { return }
+    member?.claim(mirrors[i].budget.newClaims, at: context.now)
+    mirrors[i].budget.newClaims = []
   }
 
   mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout AgentContext) {

@@ -24,7 +24,7 @@ extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
   mutating func proposeNext(_ context: inout AgentContext) {
     guard pending == nil, reflector.phase != .stopped else { return }
-    let room = budget(context)
+    let room = capacity(&context)
     if room == 0, hasWork { return }
     let next =
       if let revision = reflector.list.revision {
@@ -39,7 +39,7 @@ extension PeerMirror {
   mutating func submit(_ commit: PendingCommit, _ context: inout AgentContext) {
     var commit = commit
     noteOrders(commit.copies)
-    let time = charge(commit, context)
+    let time = charge(commit, &context)
     // A poll writes only the differences. The store can show those once it has the last cursor.
     if settings.fetchesLists, context.store.revision >= cursorModRevision {
       commit.copies.removeAll { copy in

@@ -18,7 +18,9 @@ extension PeerMirror {
       return backOff(&context)
     }
     guard reflector.accept(page) else { return connect(&context) }
-    for entry in page.entries where claimsNew { claimIfNeeded(entry.key, entry.value, context) }
+    for entry in page.entries where budget.claimsNew {
+      budget.claimIfNeeded(entry.key, entry.value, context)
+    }
     if page.isLast { resendAt = .distantFuture } else { startRequest(&context) }
   }
 

@@ -94,15 +94,15 @@ extension PeerMirror {
       bookmark = frame
       if frame.digest != nil {
         comparison = frame
-        chargeResync(context)
+        budget.chargeResync(&context)
       }
       meetBookmark()
-    } else if settings.costs.debounce != nil {
-      waitingEvents = (waitingEvents?.first ?? context.now, context.now)
+    } else {
+      budget.recordEvents(at: context.now)
     }
     let before = inbox.received
-    if claimsNew, frame.through > before {
-      for event in frame.events { claimIfNeeded(event.key, event.value, context) }
+    if budget.claimsNew, frame.through > before {
+      for event in frame.events { budget.claimIfNeeded(event.key, event.value, context) }
     }
     inbox.accept(frame)
     // A new event does not wait for the backoff of a work queue.

@@ -66,20 +66,7 @@ public struct PeerMirror: Sendable {
   var tornUntil = Revision(0)
   var nextToken: UInt64 = 0
   var sweepAt = SimTime.distantFuture
-  /// What its cluster's mirrors may still write: lent to one after the other. And when there is
-  /// more, for a mirror that waits.
-  var allowance: TokenBucket?
-  var allowedAt = SimTime.distantFuture
-  /// The tokens of this link's own limit.
-  var linkAllowance: TokenBucket?
-  /// The revision up to which the changes of each key have merged into a write. Never iterated.
-  var mergedUpTo: [KeyID: Revision] = [:]
-  /// The arrival of the first and the latest waiting event, and the end of their debounce.
-  var waitingEvents: (first: SimTime, last: SimTime)?
-  var debouncedUntil: SimTime = .distantFuture
-  /// The start of the next repair of all endpoints, and the end of the latest periodic pass.
-  var nextRepair: SimTime?
-  var periodicWorkEnd: SimTime = .zero
+  var budget: CopyBudget
   /// The instant that the copies reflect: what they show is no older.
   var asOf: SimTime?
   /// A bookmark that says so once the copies reach its end.
@@ -91,17 +78,6 @@ public struct PeerMirror: Sendable {
   /// Of an agent: the copies whose orders have ended, which leaves no trace in its store where
   /// others had deleted them. Nil until it has listed; looked up only.
   var withdrawn: Set<KeyID>?
-  /// Whether the agent must call the hub before it writes a new copy, and a changed one.
-  var claimsNew: Bool = false
-  var claimsChanged: Bool = false
-  /// For each waiting copy that needs such a call, whether it has been answered. Never iterated.
-  var claims: [KeyID: Bool] = [:]
-  /// The copies whose calls the agent has yet to queue.
-  var newClaims: [KeyID] = []
-  /// Whether the next copy waits for its call.
-  var waitsForClaim: Bool = false
-  /// The calls to the importer's own cluster that the agent has yet to count.
-  var uncountedCalls: Int = 0
 
   /// A mirror in `importer` of `origin`, whose backoff is drawn from `draws`. It does nothing
   /// before its first `started`.
@@ -115,7 +91,7 @@ public struct PeerMirror: Sendable {
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
     reflector = Reflector(settings.reflectorPolicy, draws: draws)
-    linkAllowance = settings.costs.linkLimit.map { TokenBucket($0) }
+    budget = CopyBudget(settings, view)
     patience = DoublingBackoff(settings.retransmit)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
@@ -180,8 +156,7 @@ public struct PeerMirror: Sendable {
     acknowledge(&context)
     let resend = reflector.isListening ? resendAt : .distantFuture
     let deadline = min(
-      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt, debouncedUntil
-    )
+      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, budget.nextDeadline)
     alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
 
@@ -190,7 +165,7 @@ public struct PeerMirror: Sendable {
   mutating func beenRunning(at now: SimTime) {
     var draws = reflector.draws
     firstPing = draws.duration(below: settings.keepaliveAfter)
-    nextRepair = settings.costs.repairEvery.map { now + draws.phase(below: $0) }
+    budget.nextRepair = settings.costs.repairEvery.map { now + draws.phase(below: $0) }
   }
 
   private mutating func start(
@@ -202,7 +177,7 @@ public struct PeerMirror: Sendable {
     (epoch, attempts) = (newEpoch, 0)
     reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
-    (claims, newClaims, waitsForClaim) = ([:], [], false)
+    budget.forgetClaims()
     hasConnection = false
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
@@ -258,8 +233,8 @@ public struct PeerMirror: Sendable {
 
   /// Discards the received frames and `listFence`, and expects the changes after `revision`.
   mutating func resetInbox(after revision: Revision) {
-    (listFence, mergedUpTo, waitingEvents) = (nil, [:], nil)
-    debouncedUntil = .distantFuture
+    listFence = nil
+    budget.forgetEvents()
     inbox = FrameInbox(after: revision, limit: settings.windowFrames)
   }
 
