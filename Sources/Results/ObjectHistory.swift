@@ -81,10 +81,15 @@ public struct ObjectHistory: Equatable, Sendable {
     public var error: String?
     /// The value that wins if a put has lost a conflict, which is `absent` for a deletion.
     public var lostTo: String?
+    /// Why the answer is stale, as the name of a `LagCause` or a `Blocker`; nil if it is not.
+    public var cause: String?
 
     public init(step: Int, action: ObjectAction, origin: String, value: String?) {
       (self.step, self.action, self.origin, self.value) = (step, action, origin, value)
     }
+
+    /// Discards what a member has read for a client that has not received it.
+    public mutating func forgetAnswer() { (value, condition, cause) = (nil, .current, nil) }
 
     public var isAnswered: Bool { ended != nil && error == nil }
     /// The value that a get has returned, or `absent`; nil if there was no answer.

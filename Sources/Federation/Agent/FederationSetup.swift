@@ -137,7 +137,7 @@ extension FederationSetup {
   /// same age, or the first two renewals could be up to two periods apart.
   func initialLeaseAge(of member: ClusterID, seed: UInt64) -> SimDuration? {
     guard let rule = placement?.health, let renewals = rule.renewals,
-      case .listening(let detector) = rule.detector, detector.rule.basis == .sending
+      rule.trustsTimestamps
     else { return nil }
     let phases = Draws(seed: seed, .federation, 0, 6)
     return phases.phase(ofTimer: UInt64(member.index), below: renewals.period)

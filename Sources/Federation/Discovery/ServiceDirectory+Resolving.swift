@@ -65,6 +65,15 @@ extension ServiceDirectory {
     return ServiceImport(service: service, backends: backends)
   }
 
+  /// Returns whether `store` has the export of `cluster`, but ignores it because of its port.
+  public func hasPortConflict(_ service: ServiceID, in cluster: ClusterID, seenBy store: Store)
+    -> Bool
+  {
+    entries[Int(service.index)].isContested
+      && readyEndpoints(of: service, in: cluster, seenBy: store) != nil
+      && !merge(of: service, in: store).reaches(cluster, port: Self.port)
+  }
+
   /// Returns the merge of those exports of `service` that `store` knows of.
   public func merge(of service: ServiceID, in store: Store) -> ExportMerge {
     ExportMerge(

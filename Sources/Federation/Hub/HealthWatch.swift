@@ -49,6 +49,11 @@ extension HealthRule {
       RenewalRule(period: $0.period / haste, jitterPerMille: $0.jitterPerMille)
     }
   }
+  /// Whether the hub judges a Lease by the timestamp that the member has written into it.
+  package var trustsTimestamps: Bool {
+    guard case .listening(let listener) = detector else { return false }
+    return listener.rule.basis == .sending
+  }
   var statusLasts: SimDuration? { preset.statusLasts.map { $0 / haste } }
 
   /// The time until a member is given up that `input` has shown to be gone.

@@ -77,9 +77,9 @@ extension StalenessLedger {
   /// a version of).
   public mutating func reflected(
     _ source: ReplicaID, through revision: Revision, at replica: ReplicaID, now: SimTime,
-    into samples: inout [LagSample]
+    into samples: inout [LagSample], except isExcluded: (KeyID) -> Bool = { _ in false }
   ) {
-    for key in Array(active) {
+    for key in Array(active) where !isExcluded(key) {
       let first = row(of: key, replica)
       guard first != Self.none, entries[Int(first)].source == source else { continue }
       served(key, .source(revision), at: replica, now: now, into: &samples)

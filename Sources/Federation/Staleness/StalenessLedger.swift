@@ -169,7 +169,9 @@ public struct StalenessLedger: Sendable {
 
   /// Calls `body` once for each version that some replica lacks, with those replicas.
   public func forEachUndelivered(
-    _ body: (_ source: ReplicaID, Revision, _ acknowledgedAt: SimTime, _ lacking: [ReplicaID]) ->
+    _ body: (
+      KeyID, _ source: ReplicaID, Revision, _ acknowledgedAt: SimTime, _ lacking: [ReplicaID]
+    ) ->
       Void
   ) {
     let replicas = (0..<replicaCount).map { ReplicaID($0) }
@@ -180,7 +182,7 @@ public struct StalenessLedger: Sendable {
         let version = entries[Int(entry)]
         lacking += replicas.filter { row(of: key, $0) == entry }
         if !lacking.isEmpty {
-          body(version.source, version.revision, version.acknowledgedAt, lacking)
+          body(key, version.source, version.revision, version.acknowledgedAt, lacking)
         }
         entry = version.next
       }
@@ -198,6 +200,20 @@ public struct StalenessLedger: Sendable {
   /// Whether `key` exists at its source, as far as it was written since the beginning.
   public func isThere(_ key: KeyID) -> Bool {
     Int(key.index) < keys.count && keys[Int(key.index)].newest != nil
+  }
+
+  /// Returns the identity of the newest version of `key`; nil if there is none, or it is deleted.
+  public func newestIdentity(of key: KeyID) -> UInt64? {
+    Int(key.index) < keys.count ? keys[Int(key.index)].newest?.identity : nil
+  }
+
+  /// Returns the oldest version of `key` that `replica` lacks; nil if it lacks none.
+  public func oldestMissingVersion(of key: KeyID, at replica: ReplicaID)
+    -> (revision: Revision, acknowledgedAt: SimTime)?
+  {
+    let first = row(of: key, replica)
+    guard first != Self.none else { return nil }
+    return (entries[Int(first)].revision, entries[Int(first)].acknowledgedAt)
   }
 
   /// Whether `replica` has shown the newest version of `key`.

@@ -7,8 +7,6 @@ extension SharedObjects {
     case lost(to: UInt64?)
     /// A later update, or a deletion if that is nil, has been made with knowledge of it.
     case replaced(by: UInt64?)
-    /// The cluster has not accepted it yet, because its timestamp is too far ahead.
-    case deferred
   }
 
   /// Returns the identities of the updates whose values the object `number` shows in `cluster`.
@@ -17,15 +15,12 @@ extension SharedObjects {
     visibleFields(in: state(of: number, in: cluster)).compactMap(\.updateIdentity)
   }
 
-  /// Returns the fate of the update `identity`, which must have reached `cluster`. Without a
+  /// Returns the fate of the update `identity`, which `cluster` must have accepted. Without a
   /// cluster, it is the fate that it will have everywhere. A deletion counts as replaced.
   public func fate(of identity: UInt64, of number: Int, in cluster: ClusterID?) -> Fate {
     let state = state(of: number, in: cluster)
     let visible = visibleFields(in: state)
     if visible.contains(where: { $0.updateIdentity == identity }) { return .visible }
-    if let cluster, deferredStates(of: number, in: cluster).contains(where: { $0.has(identity) }) {
-      return .deferred
-    }
     let rival = visible.first { $0.path == field(setBy: identity) } ?? visible.last
     // A state keeps the records of concurrent updates, and drops those that others have seen.
     return state.has(identity)

@@ -23,12 +23,24 @@ public struct SharedObjects: Sendable {
     }
   }
 
-  /// The state that a cluster knew when it wrote, on its way to the others.
+  /// An update that a cluster has begun to serve, although the conflict rule may hide it.
+  public struct Acceptance: Equatable, Sendable {
+    public let identity: UInt64
+    public let writer: ClusterID
+  }
+
+  /// An update on its way to the other clusters, with the state that its writer had after it.
   private struct Letter: Sendable {
     var identity: UInt64
     var writer: ClusterID
     var state: KeyState
+    /// The writes that `state` includes.
+    var context: VersionVector
+    /// The clusters whose stores lack it.
     var readers: ClusterSet
+    /// The clusters that do not serve it. A clock can defer an update that has arrived, and another
+    /// cluster's update can include one that has not.
+    var unserved: ClusterSet
   }
 
   private struct Object: Sendable {
@@ -59,6 +71,8 @@ public struct SharedObjects: Sendable {
   /// An object as all clusters have it at first.
   private let unborn: KeyState
   private var settled: [Counts]
+  /// For each reader, the number of its deferred updates by their writer. Never iterated.
+  private var deferredCounts: [[ClusterID: Int]]
   /// Times that a cluster took in what another knew, and how often another order, or doing it
   /// twice, would have given something else (invariant F18).
   public private(set) var mergeCount = 0
@@ -73,6 +87,7 @@ public struct SharedObjects: Sendable {
   public init(_ rule: ConflictRule, offsets: [SimDuration]) {
     self.rule = rule
     self.offsets = offsets
+    deferredCounts = offsets.map { _ in [:] }
     clocks = offsets.indices.map { HybridClock(cluster: ClusterID($0)) }
     settled = Array(repeating: Counts(), count: offsets.count)
     var (state, clock) = (KeyState(), HybridClock(cluster: ClusterID(0)))
@@ -105,12 +120,13 @@ public struct SharedObjects: Sendable {
       let seen = over.isEmpty ? object.states[i].deletions : over
       object.names[stamp] = object.ancestry.acknowledge(over: seen.compactMap { object.names[$0] })
       object.writers.append(cluster)
-      let readers = offsets.indices.filter { $0 != i }.map { ClusterID($0) }
-      object.letters.append(
-        Letter(
-          identity: identity, writer: cluster, state: object.states[i],
-          readers: ClusterSet(readers)))
     }
+    // Even a write without an effect replaces the writer's earlier ones in the stores.
+    let others = ClusterSet(offsets.indices.filter { $0 != i }.map { ClusterID($0) })
+    object.letters.append(
+      Letter(
+        identity: identity, writer: cluster, state: object.states[i],
+        context: object.states[i].context, readers: others, unserved: others))
     objects[number] = object
   }
 
@@ -140,29 +156,50 @@ public struct SharedObjects: Sendable {
     return states.reduce(into: KeyState()) { $0.merge($1) }
   }
 
-  /// Returns the states of the object `number` that `cluster` has not accepted yet.
-  func deferredStates(of number: Int, in cluster: ClusterID) -> [KeyState] {
-    guard number < objects.count, let refused = objects[number]?.refused else { return [] }
-    return refused.filter { $0.reader == cluster }.map(\.state)
-  }
-
-  /// Delivers the update `identity` of `writer` to `reader`.
+  /// Delivers the update `identity` of `writer` to the store of `reader`. Returns the time from
+  /// which `acceptUpdates` accepts it there; nil if all clusters have had it before.
   public mutating func arrive(
-    _ number: Int, identity: UInt64, from writer: ClusterID, at reader: ClusterID, now: SimTime
-  ) {
+    _ number: Int, identity: UInt64, from writer: ClusterID, at reader: ClusterID
+  ) -> SimTime? {
     guard number < objects.count, var object = objects[number],
       let place = object.letters.lastIndex(where: {
         $0.identity == identity && $0.writer == writer
       })
-    else { return }
-    let state = object.letters[place].state
-    // What it was written after counts as read too.
+    else { return nil }
+    // It includes the earlier updates of its writer.
     for i in 0...place where object.letters[i].writer == writer {
+      guard object.letters[i].readers.contains(reader) else { continue }
       object.letters[i].readers.remove(reader)
+      if object.letters[i].unserved.contains(reader) {
+        deferredCounts[Int(reader.index)][writer, default: 0] += 1
+      }
     }
-    object.letters.removeAll { $0.readers.count == 0 }
+    let state = object.letters[place].state
     object.refused.append((reader, state))
+    objects[number] = object
+    let timestamp = SimTime(nanoseconds: state.latest?.time.nanoseconds ?? 0)
+    return timestamp - clocks[Int(reader.index)].maxOffset - offsets[Int(reader.index)]
+  }
+
+  /// Lets `reader` merge the arrived updates of the object `number` that its clock allows. Returns
+  /// those that it serves from now on, oldest first.
+  public mutating func acceptUpdates(of number: Int, in reader: ClusterID, now: SimTime)
+    -> [Acceptance]
+  {
+    guard number < objects.count, var object = objects[number] else { return [] }
     retry(&object, at: reader, now)
+    let known = object.states[Int(reader.index)].context
+    var accepted: [Acceptance] = []
+    for i in object.letters.indices where object.letters[i].unserved.contains(reader) {
+      guard known.dominates(object.letters[i].context) else { continue }
+      let writer = object.letters[i].writer
+      object.letters[i].unserved.remove(reader)
+      if !object.letters[i].readers.contains(reader) {
+        deferredCounts[Int(reader.index)][writer]? -= 1
+      }
+      accepted.append(Acceptance(identity: object.letters[i].identity, writer: writer))
+    }
+    object.letters.removeAll { $0.readers.count == 0 && $0.unserved.count == 0 }
     if object.ancestry.count >= Self.worthSettling, object.letters.isEmpty, object.refused.isEmpty,
       object.states.allSatisfy({ $0 == object.states[0] })
     {
@@ -171,19 +208,35 @@ public struct SharedObjects: Sendable {
       for i in object.states.indices { object.states[i].forgetDeletions() }
     }
     objects[number] = object
+    return accepted
   }
 
-  /// Whether some cluster has not accepted an update of the object `number` yet.
-  public func hasDeferredUpdates(of number: Int) -> Bool {
-    number < objects.count && objects[number]?.refused.isEmpty == false
+  /// Returns the number of updates from `writer` that `reader` has stored but not accepted.
+  public func deferredCount(from writer: ClusterID, in reader: ClusterID) -> Int {
+    deferredCounts[Int(reader.index)][writer] ?? 0
   }
 
-  /// Lets every cluster accept the deferred updates of the object `number` that its clock now
-  /// allows. Otherwise they wait until the next update of the object reaches it.
-  public mutating func acceptDeferredUpdates(of number: Int, now: SimTime) {
-    guard number < objects.count, var object = objects[number] else { return }
-    for reader in object.refused.map(\.reader) { retry(&object, at: reader, now) }
-    objects[number] = object
+  /// Returns whether `reader` has stored such an update of the object `number`.
+  public func defersUpdate(of number: Int, from writer: ClusterID, in reader: ClusterID) -> Bool {
+    hasLetter(of: number, from: writer) {
+      !$0.readers.contains(reader) && $0.unserved.contains(reader)
+    }
+  }
+
+  /// Returns whether `reader` serves an update of `writer` that it has only from a third cluster.
+  public func servesUnstoredUpdate(of number: Int, from writer: ClusterID, in reader: ClusterID)
+    -> Bool
+  {
+    hasLetter(of: number, from: writer) {
+      $0.readers.contains(reader) && !$0.unserved.contains(reader)
+    }
+  }
+
+  private func hasLetter(of number: Int, from writer: ClusterID, where matches: (Letter) -> Bool)
+    -> Bool
+  {
+    guard number < objects.count, let letters = objects[number]?.letters else { return false }
+    return letters.contains { $0.writer == writer && matches($0) }
   }
 
   /// The counts by cluster if all that is on its way arrives. O(updates not everywhere known).

@@ -28,7 +28,12 @@ extension FigureReader {
     readLongestLag(periods, into: &card)
     card[.drift] = longest(.drift)
     guard region == nil else { return }
-    card[.lostWrites] = total(.lostWrites) ?? total(.changesLost)
+    // Results before 0.8 do not say whether the source still has a change that was not copied.
+    card[.lostWrites] = total(.lostWrites) ?? total(.changesDestroyed) ?? total(.changesLost)
+    if total(.changesDestroyed) != nil {
+      let none = computed(.changesNotCopied) { _ in 0 }
+      card[.changesNotCopied] = longest(.changesNotCopied, by: .to) ?? none
+    }
     card[.dataLossWindow] = total(.lostSpan)
     card[.lostUpdates] = total(.lostUpdates)
     card[.dataLoss] = dataLoss

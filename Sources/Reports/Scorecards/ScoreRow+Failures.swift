@@ -14,7 +14,7 @@ extension ScoreRow {
     .watchLongest, .rolloutInFault, .catchUp, .nodesLost, .nodesUnmanaged, .healthyNotReady,
     .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun, .headroom, .lostWrites,
     .dataLossWindow, .lostUpdates, .lagLongest, .lagAmongOthers, .drift, .clusterFaultDowntime,
-    .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered,
+    .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered, .changesNotCopied,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -154,6 +154,13 @@ extension ScoreRow {
   package static let lostWrites: ScoreRow = ScoreRow(
     "lostWrites", .count, "acknowledged writes lost", "number of lost writes", harm: .aboveZero
   ) { "\($0.counted("acknowledged write is", "acknowledged writes are")) lost" }
+  package static let changesNotCopied: ScoreRow = ScoreRow(
+    "changesNotCopied", .count, "changes not copied", "number of changes that are not copied",
+    harm: .aboveZero, traits: [.shownIfHarmed]
+  ) {
+    let region = $0.figure.filter[.to]?.split(separator: ":").last ?? "another cluster"
+    return "\($0.counted("change is", "changes are")) not copied to \(region)"
+  }
   package static let dataLossWindow: ScoreRow = ScoreRow(
     "dataLossWindow", .nanoseconds, "data loss window (RPO)", "data loss window",
     traits: [.alwaysShown, .essential], unbounded: "unlimited"

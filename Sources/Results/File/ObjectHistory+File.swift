@@ -58,6 +58,7 @@ extension ObjectHistory.Request: ResultFileObject {
       .stored("endedNs", \.ended, .nullable(.amount)),
       .stored("error", \.error, text),
       .stored("lostTo", \.lostTo, text.described("The value to which a put has lost a conflict.")),
+      .omittedIfNil("cause", \.cause, .string.described("Why the answer is stale.")),
     ]
   }
 }

@@ -117,6 +117,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case reconnecting, oldLog
   /// etcd works again, but no API server has dialed it yet.
   case etcdBackoff
+  /// Every cluster that has endpoints exports another port than the oldest export (KEP-1645).
+  case portConflict
 
   /// Whether the callers' cluster has an outdated view of the service's endpoints.
   package var isStaleDiscovery: Bool {

@@ -176,6 +176,12 @@ public enum LagCause: String, CaseIterable, Sendable {
   case hubStart
   /// A hub has used up its retries, and waits for the next change of the object.
   case retriesExhausted
+  /// The cluster has the update, but defers it while its timestamp is ahead of the local clock.
+  case clockAhead
+  /// The hub has evicted a healthy cluster, whose clock is behind or whose health check is late.
+  case clockBehind, wronglyEvicted
+  /// The hub's deletion policy keeps the copies of a deleted object.
+  case orphaned
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

@@ -59,7 +59,8 @@ extension Metric {
     aliases: ["watch"], needs: [.watches], hasWindows: true, row: Row(rank: 80),
     meaning: "Time from the scheduled start of a write until a watcher receives its event. The "
       + "label `from` is the writer's region, and `to` is the watcher's. The label `load`, the "
-      + "watcher's, is recorded if an expectation uses it."
+      + "watcher's, is recorded if an expectation uses it. A change from another cluster counts "
+      + "from its commit there, until the watcher gets it or a later one."
   )
   public static let watchCommitDelay = Metric(
     .distribution, "client.watch.commitDelay", "watch delay after commit", .duration, .lower,

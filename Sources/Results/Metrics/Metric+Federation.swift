@@ -3,7 +3,7 @@ extension Metric {
   static let federationMetrics: [Metric] = [
     .syncLag, .endpointChanges, .discoveryLag, .statusLag, .apiCalls, .agentExits, .lagShare,
     .changesMade, .changesDelivered,
-    .changesLost, .changesPending,
+    .changesLost, .changesPending, .changesNotCopied, .changesDestroyed,
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
@@ -68,7 +68,16 @@ extension Metric {
     .scalar, "federation.changes.lost", "changes lost", .count, .lower, [.from],
     needs: [.federation],
     meaning: "Number of changes that will never reach all of their destinations, because their "
-      + "source cluster was destroyed or a mirror dropped them.")
+      + "source cluster was destroyed, a mirror dropped them, or a hub evicted a healthy cluster.")
+  public static let changesNotCopied: Metric = Metric(
+    .scalar, "federation.changes.notCopied", "changes not copied", .count, .lower, [.to, .kind],
+    needs: [.federation],
+    meaning: "The changes of federation.changes.lost, counted once per destination. The label "
+      + "`kind` is the cause.")
+  public static let changesDestroyed: Metric = Metric(
+    .scalar, "federation.changes.destroyed", "changes destroyed", .count, .lower, [.from],
+    needs: [.federation],
+    meaning: "Number of changes whose source cluster was destroyed before any other had a copy.")
   public static let changesPending = Metric(
     .scalar, "federation.changes.pending", "changes pending", .count, .lower, [.from],
     needs: [.federation],

@@ -1,5 +1,6 @@
 import FedsimControlPlane
 import FedsimFederation
+import FedsimKeyValue
 import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
@@ -23,6 +24,9 @@ public struct RegionalFault: Hashable, Sendable {
 public enum FederationObservation: Sendable {
   case replicated(
     from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink)
+  /// A cluster serves a change, or still lacks it when the run ends. `storedAt` is the revision of
+  /// the watch event that brings it there; nil if there is no such event.
+  case served(LagSample, dueAt: SimTime, storedAt: Revision?)
   /// A copy that is missing at the end of the run will never arrive.
   case copyLost(from: Int, to: Int, acknowledgedAt: SimTime)
   /// Impact without a fault of its own is attributed to this fault from now on.

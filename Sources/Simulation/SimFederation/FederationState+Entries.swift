@@ -82,22 +82,20 @@ extension FederationState {
     guard let owner = engine.keys.catalogue.owner(of: change.key) else {
       return handleMetadataChange(change, &engine)
     }
-    if shared != nil, let object = engine.keys.sharedObjectNumber(of: change.key),
-      let identity = change.identity
-    {
-      if owner == change.cluster {
-        shared?.update(object, at: owner, identity: identity, now: engine.now)
-      } else {
-        shared?.arrive(object, identity: identity, from: owner, at: change.cluster, now: engine.now)
-        if tracedObject != nil { traceFate(of: identity, of: object, after: change, engine) }
+    if let object = sharedObject(change.key, engine), let identity = change.identity {
+      guard owner == change.cluster else {
+        return handleUpdate(identity, of: object, from: owner, change, &engine)
       }
+      shared?.update(object, at: owner, identity: identity, now: engine.now)
     }
     guard owner == change.cluster else { return handleCopyChange(change, from: owner, &engine) }
     if engine.keys.catalogue.isSecret(change.key) { engine.markExercised(.isolation) }
     checker.recordHubInputChange(at: engine.now)
     replication.recordWrite(change, transport, engine)
     changes.recordWrite(in: owner, engine)
-    if owner == setup.authority { statusLag.recordWrite(change, at: engine.now) }
+    guard owner == setup.authority else { return }
+    statusLag.recordWrite(change, at: engine.now)
+    changes.recordHubWrite(of: change.key, checker.placement, engine)
   }
 
   /// Handles a change to a cluster's copy of an object that belongs to `owner`.

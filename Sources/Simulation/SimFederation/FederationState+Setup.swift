@@ -48,7 +48,9 @@ extension FederationState {
     let hasManualEdits =
       plan.loads.contains(where: \.isByHand)
       || federation.tracksReadiness && plan.steps.contains { $0.isRollout && $0.route == .direct }
-    replication = ReplicationMonitor(setup, engine.keys, slices: discovery.directory.sliceKeys)
+    let hasWatchers = plan.loads.flatMap(\.mix).contains { $0.operation == .watch }
+    replication = ReplicationMonitor(
+      setup, engine.keys, slices: discovery.directory.sliceKeys, hasWatchers: hasWatchers)
     changes = ChangeCounter(setup)
     failover = FailoverMonitor(hub: setup.center)
     drift = hasManualEdits ? DriftMonitor() : nil

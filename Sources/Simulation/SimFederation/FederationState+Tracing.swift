@@ -116,17 +116,6 @@ extension FederationState {
     }
   }
 
-  /// Adds to the timeline that the update `identity` of a shared `object` has arrived with
-  /// `change`, if the conflict rule does not show it.
-  @inline(never) func traceFate(
-    of identity: UInt64, of object: Int, after change: AppliedChange, _ engine: Engine
-  ) {
-    guard replication.tracedKeys.contains(change.key),
-      let fate = shared?.fate(of: identity, of: object, in: change.cluster), fate != .visible
-    else { return }
-    engine.trace(.hidden(fate), in: change.cluster)
-  }
-
   /// Returns the identity of the version of `object` that `value` is a copy of; nil for a removal.
   private func version(of object: KeyID, in value: Value) -> UInt64? {
     value.liveIdentity.map { pods.services[object] == nil ? $0 : value.template.identity }

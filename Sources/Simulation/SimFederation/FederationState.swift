@@ -26,6 +26,8 @@ public enum FederationEvent: EventPayload {
   case mirrorRestart(ClusterID, origin: ClusterID)
   /// TCP repeats the hub's health probe in this slot.
   case probeRetransmission(slot: UInt32)
+  /// The clock of a cluster has come close enough to the timestamp of a deferred update.
+  case deferralEnded(KeyID, ClusterID)
 
   public var digestCode: UInt8 {
     switch self {
@@ -40,6 +42,7 @@ public enum FederationEvent: EventPayload {
     case .hubLeaseCall: 110
     case .mirrorRestart: 111
     case .probeRetransmission: 112
+    case .deferralEnded: 120
     }
   }
 }
@@ -61,6 +64,7 @@ public struct FederationState: Sendable {
 
   public var replication: ReplicationMonitor
   var changes: ChangeCounter
+  var diagnosis: LagDiagnosis { LagDiagnosis(setup: setup) }
   public var failover: FailoverMonitor
   var impact = FaultImpactMonitor()
   var statusLag: StatusLagMonitor = StatusLagMonitor()
@@ -93,19 +97,10 @@ public struct FederationState: Sendable {
     case .hubLeaseCall(let cluster): callHubForLease(of: cluster, &engine)
     case .mirrorRestart(let cluster, let origin): restartMirror(from: origin, to: cluster, &engine)
     case .probeRetransmission(let slot): transport.retransmitProbe(slot, &engine)
+    case .deferralEnded(let key, let cluster):
+      acceptUpdates(of: key, in: cluster, after: nil, engine)
     case .submit(let service, let step): submitTemplate(of: service, step: step, &engine)
     }
-  }
-
-  /// Returns the version of `key` that a reader of `store`, which belongs to `cluster`, observes.
-  public func visibleVersion(
-    of key: KeyID, in store: Store, of cluster: ClusterID, _ catalogue: ObjectCatalogue
-  ) -> Sighting {
-    if let identity = store.liveIdentity(of: key) { return .value(identity) }
-    guard let owner = catalogue.owner(of: key), owner != cluster else {
-      return .absent(asOf: store.revision)
-    }
-    return replication.sightingOfMissingCopy(from: owner, in: store, of: cluster, catalogue)
   }
 
   /// Checks the staleness that a read of `key` at member `m` observed against what the member's
@@ -155,7 +150,7 @@ public struct FederationState: Sendable {
     }
     checker.checkFinalState(at: end, transport, directory, replication.ledger, engine)
     replication.expectQueuedObjects(transport, engine)
-    changes.finish(at: end, transport, replication.ledger, engine)
+    changes.finish(at: end, diagnosis, transport, replication.ledger, engine)
     if let count = transport.largestBacklog { engine.emit(.count(.backlog, .none, Int64(count))) }
     replication.finish(at: end, engine)
   }

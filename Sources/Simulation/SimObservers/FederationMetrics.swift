@@ -64,7 +64,7 @@ struct FederationMetrics: Sendable {
       if let fault = fault ?? latestFault { record(kind, duration, of: fault) }
     case .impactSince(let kind, let fault):
       if let fault = fault ?? latestFault { record(kind, engine.now - fault.at, of: fault) }
-    case .faultBegan, .rollout: break
+    case .faultBegan, .rollout, .served: break
     }
   }
 
@@ -86,7 +86,7 @@ struct FederationMetrics: Sendable {
       lagCauses = LagSampler(federation, isDisturbed: !plan.faults.isEmpty || !plan.steps.isEmpty)
     }
     lagCauses?.sample(
-      federation.transport, federation.replication.ledger,
+      federation.transport, federation.replication.ledger, federation.shared,
       in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)
   }
 

@@ -181,6 +181,9 @@ public struct Observers: Sendable {
     case .custom(let observation as FederationObservation):
       federation.consume(observation, engine)
       outages?.consume(observation)
+      if case .served(let sample, let dueAt, let revision) = observation {
+        watches.recordCopy(sample, dueAt: dueAt, storedAt: revision, engine, into: &records)
+      }
       guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
       hub.recorder.now = engine.now
       hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)

@@ -12,60 +12,28 @@ import FedsimSimKernel
 /// The clients of the steps `put`, `get` and `delete`. Each step is one ordinary operation, which
 /// is never repeated. This kind also tells the observers when the stores may have changed.
 struct ObjectRequests: ClientKind {
+  /// This kind has no timers of its own.
   enum Event: EventPayload {
-    /// The clusters look again at the updates whose timestamps were too far ahead of their clocks.
-    case deferredUpdatesDue
-
-    var digestCode: UInt8 { 120 }
+    var digestCode: UInt8 { switch self {} }
   }
-
-  /// The interval at which they do that (assumed).
-  private static let deferralInterval: SimDuration = .milliseconds(100)
-
-  /// The numbers of the named objects under a conflict rule; empty without one.
-  private let sharedObjects: [Int]
-  private var isRetryScheduled: Bool = false
 
   /// The event that ends the step of each operation in flight. Never iterated.
   private var endings: [OperationID: OperatorEvent] = [:]
 
   static func isUsed(by load: LoadPlan) -> Bool { load.isClientOfSteps }
 
-  init(_ context: inout ClientContext) {
-    let keys = context.engine.keys
-    let named = context.federation?.shared == nil ? [] : context.engine.plan.namedObjects
-    sharedObjects = named.compactMap(keys.namedKey).compactMap(keys.sharedObjectNumber)
-  }
+  init(_ context: inout ClientContext) {}
 
   mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
   { true }
 
-  mutating func handle(_ event: Event, _ context: inout ClientContext) {
-    let now = context.now
-    for object in sharedObjects {
-      context.federation?.shared?.acceptDeferredUpdates(of: object, now: now)
-    }
-    context.emit(.namedObjects(.deferredUpdatesRetried))
-    isRetryScheduled = false
-    scheduleRetryIfNeeded(&context)
-  }
-
-  private mutating func scheduleRetryIfNeeded(_ context: inout ClientContext) {
-    for object in sharedObjects
-    where !isRetryScheduled && context.federation?.shared?.hasDeferredUpdates(of: object) == true {
-      isRetryScheduled = true
-      context.engine.schedule(
-        Event.deferredUpdatesDue, at: context.now + Self.deferralInterval, .control,
-        actor: context.engine.operatorActor)
-    }
-  }
+  mutating func handle(_ event: Event, _ context: inout ClientContext) {}
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
     case .requestDue(let step, let token): send(step, token: token, &context)
     case .memberResponded(let member), .memberCrashed(let member, _):
       context.emit(.namedObjects(.memberChanged(member)))
-      scheduleRetryIfNeeded(&context)
     case .faultChanged, .regionChanged: context.emit(.namedObjects(.faultChanged))
     case .clusterRebuilt(let cluster, _): context.emit(.namedObjects(.clusterRebuilt(cluster)))
     default: break

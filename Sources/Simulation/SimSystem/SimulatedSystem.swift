@@ -78,6 +78,9 @@ public struct SimulatedSystem {
     if let event = event.payload(as: ConnectionEvent.self) { return handle(event) }
     if let event = event.payload(as: FederationEvent.self) {
       context.federation?.handle(event, &context.engine)
+      if case .deferralEnded(_, let cluster) = event {
+        context.emit(.namedObjects(.updatesAccepted(cluster)))
+      }
     } else {
       let kind = kindIndex(of: event.owner)
       kinds[kind].handle(wrapped: event, &context)

@@ -198,6 +198,7 @@ extension ScoreRow {
     case .deployBlocked, .deployPartlyBlocked: [.deployments, .api]
     case .rollout, .rolloutInFault, .drift: [.deployments]
     case .badVersion: [.badVersions]
+    case .changesNotCopied: [.lag]
     case _ where isLag || measured?.quantity == .staleReads: [.lag]
     default: [.latency]
     }

@@ -131,7 +131,7 @@ extension ClientExperience {
       (.operationsFailed, "failed"), (.operationsPending, "pending"),
     ]
     let changes: [(Metric, String)] = [
-      (.changesMade, "made"), (.changesDelivered, "delivered"), (.changesLost, "lost"),
+      (.changesMade, "made"), (.changesDelivered, "delivered"), (.changesLost, "not copied"),
       (.changesPending, "pending"),
     ]
     let pending = others.isEmpty ? nil : "Also pending at the end: \(others.listed)."

@@ -176,6 +176,11 @@ extension Blocker {
     case .ejection: ("ejection", "the wait until the callers' proxies eject a failing cluster", nil)
     case .notExported:
       ("no export", "\(service) not being exported yet by any cluster that runs it", .exportedAt)
+    case .portConflict:
+      (
+        "port conflict",
+        "a conflict of ports, in which the oldest export of \(service) excludes the others", .ports
+      )
     case .noPods: ("no endpoint", "\(service) having no endpoint in any cluster", nil)
     case .hubFailover:
       ("hub failover", "\(service) having no endpoint until the hub moves its pods", .evictAfter)

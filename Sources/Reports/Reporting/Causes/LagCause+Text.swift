@@ -54,6 +54,12 @@ extension LagCause {
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)
     case .listInterval: named("the interval between full lists", .listEvery)
+    case .clockAhead:
+      named("a clock that is ahead, whose updates the others hold back", .clocksAhead)
+    case .clockBehind:
+      named("its clock being so far behind the hub's that the hub evicts it", .clocksAhead)
+    case .wronglyEvicted: named("the hub's eviction of that healthy cluster", .evictAfter)
+    case .orphaned: named("the deletion policy, which keeps the copies", .deletion)
     case .rollout: named("the staged rollout", .soak)
     case .retriesExhausted: named("a hub that has given up after its retries", nil)
     case .skipped where outcome.settings[.federationPreset] == "linkerd":

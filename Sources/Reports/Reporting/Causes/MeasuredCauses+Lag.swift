@@ -30,6 +30,30 @@ extension MeasuredCauses {
     return found
   }
 
+  /// Returns whether `figure` is the delay of watchers that mostly wait for other clusters' changes.
+  func isWaitForCopies(_ figure: ScoreFigure) -> Bool {
+    guard figure.metric == .watchDelay, outcome.hasFederation, let delay = figure.value else {
+      return false
+    }
+    let links = outcome.runs.flatMap { $0.wholeRunRecords(.watchDelay) }.filter {
+      $0.labels.matches(figure.filter) && $0.value.histogram?.max ?? 0 >= delay / 2
+    }
+    return links.contains { record in
+      let link = Labels(record.labels.pairs.filter { [.from, .to].contains($0.name) })
+      return outcome.histogram(.syncLag, filter: link).max >= delay / 2
+    }
+  }
+
+  /// Returns the changes that will never reach the region of `figure`, by their cause.
+  func uncopiedChanges(_ figure: ScoreFigure) -> Breakdown? {
+    let records = outcome.runs[figure.worstRun].wholeRunRecords(.changesNotCopied)
+    let parts = records.filter { $0.labels.matches(figure.filter) }.compactMap { record in
+      let cause = record.labels[.kind].flatMap(LagCause.init)?.cause(in: outcome)
+      return cause.map { Breakdown.Part($0.text, $0, record.scalar) }
+    }
+    return Breakdown(.changesNotCopied, "changes that are not copied", unit: .count, parts)
+  }
+
   /// Returns the share of each of `lagKinds` in the period and the place of `figure`.
   private func shares(of row: ScoreRow, _ figure: ScoreFigure) -> [Int64] {
     let records = row.isNormal ? [] : missingCopies(behind: row, figure)
@@ -53,7 +77,9 @@ extension MeasuredCauses {
     let leftOut = row == .lagAmongOthers ? card.struckRegions : []
     return outcome.runs.flatMap { scope.records(of: .lagBy, in: $0) }.filter { record in
       let isElsewhere = [LabelName.from, .to].contains { end in
-        guard row.isLag, let own = record.labels[end] else { return false }
+        guard row.isLag || figure.metric == .watchDelay, let own = record.labels[end] else {
+          return false
+        }
         return own != figure.filter[end] ?? own
       }
       return !isElsewhere && !record.labels.joins(anyOf: leftOut)

@@ -175,12 +175,14 @@ package struct MeasuredCauses {
   }
 
   private func classify(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
+    if isWaitForCopies(figure) { return lag(row, figure) }
     if let quantity = row.measured?.quantity { return breakdown(of: quantity, row, figure) }
     return switch row {
     case .callDowntime:
       card.mainCallOutage.flatMap { callDowntime($0.downtime) } ?? failedCalls(row, figure)
     case .callsFailed: failedCalls(row, figure)
     case .dataLoss: data.breakdown
+    case .changesNotCopied: uncopiedChanges(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil

@@ -290,12 +290,24 @@ struct MeasuredEvents {
         "A restarted cluster needs up to \(PlainNumber.duration($0)) to find the remote "
           + "services again."
       },
-      outcome.hasData(.failover, filter: FailoverStage.mistaken.filter)
-        ? "The hub wrongly marks a healthy cluster NotReady." : nil,
+      wrongVerdict,
       isOrphaned ? "The deletion removes only the hub's object, and the pods keep running." : nil,
       staysEdited == true ? "The manual edit is not reverted in this run." : nil,
     ]
     return sentences.compactMap(\.self)
+  }
+
+  /// A sentence on a healthy cluster that the hub marks NotReady; nil if there is none.
+  private var wrongVerdict: String? {
+    guard outcome.hasData(.failover, filter: FailoverStage.mistaken.filter) else { return nil }
+    let skewed = outcome.runs.flatMap { $0.wholeRunRecords(.changesNotCopied) }.filter {
+      $0.labels[.kind] == LagCause.clockBehind.rawValue
+    }
+    guard let region = skewed.first?.labels[.to], !card.showsHarm(.changesNotCopied) else {
+      return "The hub wrongly marks a healthy cluster NotReady."
+    }
+    let reason = Reason(LagCause.clockBehind.cause(in: outcome), in: outcome)
+    return "The cluster in \(outcome.withoutProvider(region)) gets no objects, \(reason.detailed)."
   }
 
   /// Why lost pods are not started elsewhere.

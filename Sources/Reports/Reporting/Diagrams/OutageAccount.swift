@@ -42,7 +42,8 @@ package struct OutageAccount {
     self.causes = causes
     let hasOutage = card.harms.contains { Harm.Kind(rawValue: $0.rawValue) != nil }
     losses =
-      ([ScoreRow.dataLoss, .lostWrites] + (hasOutage ? [] : [.lagLongest, .lagAmongOthers])).filter(
+      ([ScoreRow.dataLoss, .lostWrites, .changesNotCopied]
+      + (hasOutage ? [] : [.lagLongest, .lagAmongOthers])).filter(
         card.showsHarm
       ).map {
         VerdictLine($0, statement.claims(about: $0)[0]).brief

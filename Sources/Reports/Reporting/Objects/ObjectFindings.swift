@@ -67,7 +67,8 @@ extension ObjectRun {
     let found = request.value.map { "returns \($0)" } ?? "finds no object"
     let place = shortName(request.place)
     switch request.condition {
-    case .stale: return "\(found), although \(missedWrite(of: request, on: object))"
+    case .stale:
+      return "\(found), although \(missedWrite(of: request, on: object))\(cause(of: request))"
     case .notShared: return "\(found), because it is not shared with \(place)"
     case .notPlaced: return "\(found), because the hub has not placed it in \(place)"
     default:
@@ -75,6 +76,13 @@ extension ObjectRun {
       return "\(found), which is up to date when it is answered at "
         + "\((request.ended ?? 0).instantText), but \(expected?.value ?? "") was expected"
     }
+  }
+
+  /// Returns the end of a sentence that says why `read` is stale; empty for results before 0.8.
+  private func cause(of read: Request) -> String {
+    guard let name = read.cause else { return "" }
+    let cause = LagCause(rawValue: name)?.cause(in: outcome) ?? .partition
+    return ", \(Reason(cause, in: outcome).detailed)"
   }
 
   /// Returns a clause on the effect of a `write` that got no answer; nil if the strips show none

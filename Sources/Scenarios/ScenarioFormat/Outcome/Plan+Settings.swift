@@ -91,6 +91,7 @@ extension Plan {
       settings[.division] =
         placement.hasFixedShares ? "fixed" : placement.division.rawValue
     }
+    if federation.placement.deletion == .orphan { settings[.deletion] = "orphan" }
     let controllers = federation.controllers
     recordSetting(.hubWorkers, ["\(controllers.workers)"])
     recordSetting(

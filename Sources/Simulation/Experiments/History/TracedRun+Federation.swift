@@ -69,15 +69,8 @@ extension TracedRun {
     simulation.system.context.loads[LoadIndex(index)].cluster
   }
 
-  /// Returns what delays the copies from `origin` to `importer` now.
-  package func lagCause(from origin: ClusterID, to importer: ClusterID) -> LagCause {
-    guard let federation else { return .transit }
-    let sampler = lagSampler ?? LagSampler(federation)
-    lagSampler = sampler
-    let link = FederationLink(origin: origin, importer: importer)
-    let cause = sampler.lagCause(on: link, federation.transport, engine)
-    guard cause == .transit else { return cause }
-    let skipped = sampler.skippedVersions(federation.transport, federation.replication.ledger)
-    return skipped[link] == nil ? .transit : .skipped
+  /// Returns what keeps the next version of `key` from `cluster` now.
+  package func lagCause(of key: KeyID, in cluster: ClusterID) -> LagCause {
+    federation?.lagCause(of: key, in: cluster, engine) ?? .transit
   }
 }

@@ -13,7 +13,6 @@ import FedsimSimSystem
 /// the same seed.
 package final class TracedRun {
   var simulation: Simulation
-  var lagSampler: LagSampler?
   private var hasStarted: Bool = false
   /// The followed request, and the time at which it is due.
   private var followed: (id: OperationID, due: SimTime)?

@@ -9,8 +9,8 @@ public enum NamedObjectObservation: Sendable {
   case memberChanged(MemberIndex)
   /// A fault has begun or ended.
   case faultChanged
-  /// Clusters may have accepted updates that a conflict rule had deferred.
-  case deferredUpdatesRetried
+  /// A cluster has accepted updates that its conflict rule had deferred.
+  case updatesAccepted(ClusterID)
   /// A recovery has replaced a cluster, whose revisions may therefore go backward.
   case clusterRebuilt(ClusterID)
 }

@@ -81,19 +81,12 @@ extension ClientContext {
 
   /// Returns what a read of `key` at `member` lacks now; nil if the ledger does not track it there.
   private mutating func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
-    guard shouldHoldKey(key, at: member), var staleness = readLedger(key, at: member) else {
-      return nil
+    guard shouldHoldKey(key, at: member) else { return nil }
+    if federation?.shared != nil {
+      return federation?.stalenessOfSharedObject(key, at: member, engine)
     }
-    guard federation?.shared != nil else {
-      federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
-      return staleness
-    }
-    // The read also lacks what other clusters wrote to the same object.
-    for other in engine.keys.keysOfSameObject(as: key) where other != key {
-      guard let part = readLedger(other, at: member) else { continue }
-      staleness.age = max(staleness.age, part.age)
-      staleness.versionsBehind += part.versionsBehind
-    }
+    guard let staleness = readLedger(key, at: member) else { return nil }
+    federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
     return staleness
   }
 

@@ -30,10 +30,12 @@ public enum ObjectEvent: Equatable, Sendable {
   case written(Write)
   /// A message with this version has left for another cluster. `arrival` is nil if it is lost.
   case sent(identity: UInt64?, Carrier, to: ClusterID, arrival: SimTime?)
-  /// The cluster has committed a copy, which delivers these versions, oldest first.
+  /// The cluster serves these versions, or a successor of them, from now on; oldest first.
   case copied([LagSample], proposedAt: SimTime)
-  /// The conflict rule does not show the version that the cluster is about to report as `copied`.
-  case hidden(SharedObjects.Fate)
+  /// What the conflict rule does with the version that the cluster is about to report as `copied`.
+  case merged(SharedObjects.Fate)
+  /// The cluster has stored this version, but does not serve it while its timestamp is ahead.
+  case deferred(identity: UInt64)
   /// Every cluster that is to have the object has its newest version.
   case converged
   /// A client has asked to delete the object, which stays until its copies are gone.

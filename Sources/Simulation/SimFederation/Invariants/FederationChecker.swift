@@ -189,6 +189,8 @@ struct FederationChecker: Sendable {
   /// intervals, failure detection timeouts and backoffs.
   func unloadedConvergenceLimit(_ engine: Engine) -> SimDuration {
     var time = SimDuration.seconds(15) + (setup.agents.reportEvery ?? .zero) * 2
+    // A conflict rule defers an update for as long as its timestamp is ahead.
+    if plan.conflicts != nil { time += plan.clocksAhead.map(\.by).max() ?? .zero }
     if setup.strategy.carrier == .list { time += setup.watches.listEvery }
     if setup.strategy.carrier != .gossip, !engine.isDisturbed { return time }
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound

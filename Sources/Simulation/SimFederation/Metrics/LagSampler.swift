@@ -18,7 +18,7 @@ public struct LagSampler: Sendable {
     let isPartition: Bool
   }
 
-  @Indirect private var setup: FederationSetup
+  private let diagnosis: LagDiagnosis
   /// Every pair of clusters between which copies are replicated.
   private let links: [FederationLink]
   /// The number of samples to skip before the next one. Large federations are sampled less often.
@@ -37,7 +37,7 @@ public struct LagSampler: Sendable {
   public init(_ federation: FederationState, isDisturbed: Bool = false) {
     backlogs = isDisturbed ? ByRunPart([:]) : nil
     let (setup, hasServices) = (federation.setup, federation.plan.exportsServices)
-    self.setup = setup
+    diagnosis = federation.diagnosis
     let clusters = (0..<setup.clusterCount).map { ClusterID($0) }
     links = clusters.flatMap { importer in
       // Every cluster exports the endpoints of its services, even if a hub owns all other objects.
@@ -49,7 +49,8 @@ public struct LagSampler: Sendable {
 
   /// Attributes every copy that is missing now to the cause of its delay.
   public mutating func sample(
-    _ transport: FederationTransport, _ ledger: StalenessLedger, in part: RunPart,
+    _ transport: FederationTransport, _ ledger: StalenessLedger, _ shared: SharedObjects?,
+    in part: RunPart,
     _ engine: Engine
   ) {
     samplesToSkip -= 1
@@ -63,7 +64,8 @@ public struct LagSampler: Sendable {
       guard backlogs != nil else { return }
       let isPartition =
         cause == .outage
-        && isPartitioned(FederationLink(origin: from, importer: to ?? from), transport, engine)
+        && diagnosis.isPartitioned(
+          FederationLink(origin: from, importer: to ?? from), transport, engine)
       let backlog = Backlog(
         from: engine.region(of: from), to: to.map { engine.region(of: $0) }, cause: cause,
         isPartition: isPartition)
@@ -77,17 +79,19 @@ public struct LagSampler: Sendable {
       let count = ledger.unseenCount(
         from: ReplicaID(link.origin), at: ReplicaID(link.importer))
       guard count > 0 else { continue }
-      let cause = lagCause(on: link, transport, engine)
+      let cause = diagnosis.lagCause(on: link, transport, engine)
       let lost = cause == .transit ? skipped[link] ?? 0 : 0
       add(lost, .skipped, from: link.origin, to: link.importer)
-      add(count - lost, cause, from: link.origin, to: link.importer)
+      let deferred = shared?.deferredCount(from: link.origin, in: link.importer) ?? 0
+      add(deferred, .clockAhead, from: link.origin, to: link.importer)
+      add(count - lost - deferred, cause, from: link.origin, to: link.importer)
       copies += count
       if !cause.isOutage { longestReachable = max(longestReachable, count) }
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
-    if let hub = setup.authority, undelivered > copies {
-      let blocker = engine.groups[hub].isOutOfSpace ? .quota : hubLagCause(transport)
-      let cause = isDown(hub, transport, engine) ? .outage : blocker ?? .transit
+    if let hub = diagnosis.setup.authority, undelivered > copies {
+      let blocker = engine.groups[hub].isOutOfSpace ? .quota : diagnosis.hubLagCause(transport)
+      let cause = diagnosis.isDown(hub, transport, engine) ? .outage : blocker ?? .transit
       add(undelivered - copies, cause, from: hub, to: nil)
     }
     let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
@@ -110,12 +114,12 @@ public struct LagSampler: Sendable {
 
   /// Returns the number of missing versions that the mirror of each link has passed over, and so
   /// will never copy. The result must not be iterated.
-  public func skippedVersions(_ transport: FederationTransport, _ ledger: StalenessLedger)
+  private func skippedVersions(_ transport: FederationTransport, _ ledger: StalenessLedger)
     -> [FederationLink: Int]
   {
-    guard !setup.keepsOrder, setup.strategy.mirrorsPeers else { return [:] }
+    guard diagnosis.mayDropChanges else { return [:] }
     var counts: [FederationLink: Int] = [:]
-    ledger.forEachUndelivered { source, revision, _, lacking in
+    ledger.forEachUndelivered { _, source, revision, _, lacking in
       let origin = ClusterID(Int(source.index))
       for importer in lacking.map({ ClusterID(Int($0.index)) })
       where transport.agents[importer].hasDropped(revision, of: origin) {
@@ -128,147 +132,8 @@ public struct LagSampler: Sendable {
   private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: Engine)
     -> Bool
   {
-    for link in links where isInterrupted(link, transport, engine) { return true }
+    for link in links where diagnosis.isInterrupted(link, transport, engine) { return true }
     return false
-  }
-
-  /// Returns the pairs of clusters between which the copies on `link` travel.
-  private func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
-    let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
-    return [(link.origin, relay), (relay, link.importer)].filter { $0.0 != $0.1 }
-  }
-
-  /// Returns whether a cluster on the way of `link` is down or cut off.
-  private func isInterrupted(
-    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
-  ) -> Bool {
-    for (from, to) in hops(of: link) {
-      let isCut = isCut(from, to, transport, engine)
-      if isCut || isDown(from, transport, engine) || isDown(to, transport, engine) { return true }
-    }
-    return false
-  }
-
-  /// Returns whether the way of `link` is cut although all of its clusters have a leader.
-  private func isPartitioned(
-    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
-  ) -> Bool {
-    let hops = hops(of: link)
-    return hops.contains { isCut($0, $1, transport, engine) }
-      && hops.flatMap { [$0, $1] }.allSatisfy { engine.groups[$0].reachableLeader != nil }
-  }
-
-  private func isCut(
-    _ one: ClusterID, _ other: ClusterID, _ transport: FederationTransport, _ engine: Engine
-  ) -> Bool {
-    let paths = [transport.path(from: one, to: other), transport.path(from: other, to: one)]
-    return paths.compactMap(\.self).contains(where: engine.network.isCut)
-  }
-
-  /// Returns what currently delays the copies on `link`.
-  public func lagCause(
-    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
-  ) -> LagCause {
-    if isInterrupted(link, transport, engine) {
-      let isRestarting = !transport.hubLeases[link.importer].isLeading
-      return isRestarting && engine.disruptions.activeCount == 0 ? .agentRestart : .outage
-    }
-    // A hub writes a Work for each copy, whereas any other source only serves a watch.
-    let isHubFull = link.origin == setup.authority && engine.groups[link.origin].isOutOfSpace
-    if isHubFull { return .quota }
-    for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
-    if link.origin == setup.authority, let cause = hubLagCause(transport) {
-      return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
-    }
-    for (from, to) in hops(of: link) {
-      if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
-    }
-    if let hub = setup.authority, link.origin == hub {
-      let heal = engine.disruptions.lastHeal
-      if transport.agents[hub].awaitsCall(to: link.importer, sentBefore: heal) { return .lostCall }
-      if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
-    }
-    if setup.placement?.rollout != nil { return .rollout }
-    return switch setup.strategy.carrier {
-    case .gossip: .gossip
-    case .list: .listInterval
-    case .watch, .push: .transit
-    }
-  }
-
-  private func isDown(
-    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
-  ) -> Bool {
-    !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
-  }
-
-  /// Returns what delays the hub's controllers; nil if nothing does.
-  private func hubLagCause(_ transport: FederationTransport) -> LagCause? {
-    switch transport.agents[setup.center].hubBlocker {
-    case .writeLimit: .hubWriteLimit
-    case .callLimit: .callLimit
-    case .workers: .workers
-    case .listing: .hubStart
-    case .retryBackoff: .retryBackoff
-    default: nil
-    }
-  }
-
-  /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
-  private func mirrorLagCause(
-    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
-  ) -> LagCause? {
-    let now = engine.now
-    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
-    let isCongested = Congestion.DelayCause.allCases.contains {
-      engine.network.congestion.backlog(by: $0, on: link, at: now) >= OverloadMeter.saturatedWait
-    }
-    switch transport.agents[to].mirrorBlocker(of: from) {
-    case .writeLimit: return .copyWriteLimit
-    case .exportLimit: return .exportLimit
-    case .debounce: return .debounce
-    case .claims: return .claims
-    case .callLimit: return .callLimit
-    case .stopped: return .mirrorStopped
-    case .retryBackoff: return .copyRetry
-    case .reconnectBackoff:
-      // A mirror of full lists also waits between two lists.
-      return setup.strategy.carrier == .list && transport.agents[to].hasConnection(to: from)
-        ? .listInterval : .reconnectBackoff
-    case _ where isCongested: return .link
-    case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
-    case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
-    // Copies also pile up behind a slow commit, which a larger batch would not shorten.
-    case .batchLimit where hasSlowDisk(to, engine), .copyWorkers where hasSlowDisk(to, engine):
-      return nil
-    case .batchLimit: return .batchLimit
-    case .copyWorkers: return .copyWorkers
-    case .listing where setup.strategy.carrier != .list: return .relist
-    case .silence(let since)
-    where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
-      if setup.strategy.carrier == .list { return .retransmissionBackoff }
-      // Once the watch has timed out, the silence is that of an attempt to reconnect.
-      guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
-      // The timer that fires first ends the silence.
-      let retransmission = transport.agents[from].nextRetransmission(to: to) ?? .distantFuture
-      return retransmission < timeout ? .retransmissionBackoff : .deadStream
-    case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
-    default: return nil
-    }
-  }
-
-  /// Returns whether a fault adds a notable time to the commits of `cluster`.
-  private func hasSlowDisk(_ cluster: ClusterID, _ engine: Engine) -> Bool {
-    let members = engine.groups[cluster].members
-    let slow = members.filter { engine.members[$0].disk.extra >= OverloadMeter.saturatedWait }
-    return slow.count > members.count / 2 || slow.contains { $0 == engine.groups[cluster].leader }
-  }
-
-  private func isRetransmitting(between a: ClusterID, and b: ClusterID, _ engine: Engine) -> Bool {
-    [(a, b), (b, a)].contains { from, to in
-      let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
-      return engine.network.congestion.backlog(by: .loss, on: link, at: engine.now) > .zero
-    }
   }
 
   /// Adds the share of the lag that each cause accounts for, and the worst overload.

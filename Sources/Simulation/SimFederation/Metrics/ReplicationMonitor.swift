@@ -25,11 +25,14 @@ public struct ReplicationMonitor: Sendable {
   private var relisting: Set<FederationLink> = []
   /// The keys of the exported EndpointSlices. Never iterated.
   private let slices: Set<KeyID>
+  /// Whether a load watches objects, and so needs to know when its cluster serves each change.
+  private let hasWatchers: Bool
   private var sliceChanges: Int64 = 0
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
-  init(_ setup: FederationSetup, _ keys: KeySpace, slices: [KeyID]) {
+  init(_ setup: FederationSetup, _ keys: KeySpace, slices: [KeyID], hasWatchers: Bool) {
+    self.hasWatchers = hasWatchers
     self.slices = Set(slices)
     let catalogue = keys.catalogue
     self.setup = setup
@@ -85,7 +88,17 @@ public struct ReplicationMonitor: Sendable {
         engine.keys.catalogue)
     ledger.served(
       change.key, sighting, at: ReplicaID(change.cluster), now: engine.now, into: &samples)
-    emitBufferedLagSamples(of: change, engine)
+    emitBufferedLagSamples(in: change.cluster, after: change, engine)
+  }
+
+  /// Records that the conflict rule of `cluster` has accepted the update `identity` of `key`, after
+  /// a `change` of its store or else because its clock now allows that.
+  mutating func recordAcceptance(
+    of identity: UInt64, of key: KeyID, in cluster: ClusterID, after change: AppliedChange?,
+    _ engine: Engine
+  ) {
+    ledger.served(key, .value(identity), at: ReplicaID(cluster), now: engine.now, into: &samples)
+    emitBufferedLagSamples(in: cluster, after: change, engine)
   }
 
   /// Returns what a reader observes if `cluster` has no copy of an object of `owner`: its absence
@@ -106,10 +119,13 @@ public struct ReplicationMonitor: Sendable {
     guard case .listed(let revision) = MirrorCursor(change.value), setup.strategy.mirrorsPeers,
       !setup.watches.habits.contains(.keepsUnlisted)
     else { return }
+    // A conflict rule decides by itself when a cluster serves an update.
+    let hasConflictRule = engine.plan.federation?.conflicts != nil
     ledger.reflected(
       ReplicaID(origin), through: revision, at: ReplicaID(change.cluster), now: engine.now,
-      into: &samples)
-    emitBufferedLagSamples(of: change, engine)
+      into: &samples
+    ) { hasConflictRule && engine.keys.sharedObjectNumber(of: $0) != nil }
+    emitBufferedLagSamples(in: change.cluster, after: change, engine)
   }
 
   /// Expects `member` to have `object`, because the hub has created a Work for it.
@@ -132,18 +148,27 @@ public struct ReplicationMonitor: Sendable {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
   }
 
-  private mutating func emitBufferedLagSamples(of change: AppliedChange, _ engine: Engine) {
+  private mutating func emitBufferedLagSamples(
+    in cluster: ClusterID, after change: AppliedChange?, _ engine: Engine
+  ) {
     if !tracedKeys.isEmpty, case let own = samples.filter({ tracedKeys.contains($0.key) }),
       !own.isEmpty
     {
-      engine.trace(.copied(own, proposedAt: change.proposalTime(engine)), in: change.cluster)
-      if tracedKeys.allSatisfy(ledger.isEverywhere) { engine.trace(.converged, in: change.cluster) }
+      engine.trace(
+        .copied(own, proposedAt: change?.proposalTime(engine) ?? engine.now), in: cluster)
+      if tracedKeys.allSatisfy(ledger.isEverywhere) { engine.trace(.converged, in: cluster) }
     }
-    for sample in samples { record(sample, at: engine.now, engine) }
+    for sample in samples {
+      record(
+        sample, storedAt: sample.key == change?.key ? change?.revision : nil, at: engine.now, engine
+      )
+    }
     samples.empty()
   }
 
-  private mutating func record(_ sample: LagSample, at time: SimTime, _ engine: Engine) {
+  private mutating func record(
+    _ sample: LagSample, storedAt revision: Revision?, at time: SimTime, _ engine: Engine
+  ) {
     if sample.lag > Self.convergedLag { lastLateArrival = time }
     engine.trace(.replicated(sample, dueAt: time - sample.lag))
     guard sample.acknowledgedAt >= engine.measuredFrom else { return }
@@ -153,6 +178,7 @@ public struct ReplicationMonitor: Sendable {
     engine.record(
       .replicated(
         from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt, link: link))
+    if hasWatchers { engine.record(.served(sample, dueAt: time - sample.lag, storedAt: revision)) }
     guard slices.contains(sample.key) else { return }
     let labels = Labels([.init(.to, engine.plan.regions[to].name)])
     engine.emit(.sample(.discoveryLag, labels, sample.lag.nanoseconds))
@@ -217,7 +243,7 @@ public struct ReplicationMonitor: Sendable {
       }
     }
     if !slices.isEmpty { engine.emit(.count(.endpointChanges, .none, sliceChanges)) }
-    ledger.reportUnseen(at: end) { record($0, at: end, engine) }
+    ledger.reportUnseen(at: end) { record($0, storedAt: nil, at: end, engine) }
     for cell in unseen.indices where cell / regionCount != cell % regionCount {
       let labels = engine.plan.labels(from: cell / regionCount, to: cell % regionCount)
       engine.emit(.count(.federationUnseen, labels, unseen[cell]))

@@ -45,6 +45,13 @@ struct WatchObserver: Sendable {
     }
   }
 
+  /// A change whose delay counts from `start`. That of a copy starts with the commit at its source.
+  private struct TimedChange: Sendable {
+    let region: Int
+    let start: SimTime
+    let committed: SimTime
+  }
+
   /// The number of events that took each route.
   private(set) var routes: [WriteToWatcherPath: Int64] = [:]
   private(set) var longestDelay: LongestDelays
@@ -54,6 +61,8 @@ struct WatchObserver: Sendable {
   private var tallies: [WatchMeasurements] = []
   /// The changes of each cluster that has watchers.
   private var logs: IndexedTable<ClusterID, ChangeLog?>
+  /// The changes of other clusters that each local revision has brought. Never iterated in order.
+  private var copies: IndexedTable<ClusterID, [Revision: [(key: KeyID, change: TimedChange)]]>
   private let windows: Windows
   private let isByLoad: Bool
 
@@ -61,6 +70,7 @@ struct WatchObserver: Sendable {
     (windows, isByLoad) = (Windows(context.engine.plan), context.engine.plan.needsMetricsByLoad)
     longestDelay = LongestDelays(context.engine.plan)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
+    copies = IndexedTable(repeating: [:], count: context.engine.groups.count)
     for load in context.loads where load.plan.mix.contains(where: { $0.operation == .watch }) {
       let group = context.engine.groups[load.cluster]
       let first = group.members.first { !group.joinsLater($0) } ?? group.firstMember
@@ -98,6 +108,44 @@ struct WatchObserver: Sendable {
     logs[cluster]?.append(origin, events)
     guard let oldest = oldestNeededPosition(in: cluster) else { return }
     logs[cluster]?.forget(before: oldest)
+    copies[cluster] = copies[cluster].filter {
+      $0.key >= origin.revision || logs[cluster]?.origin(of: $0.key) != nil
+    }
+  }
+
+  /// Records that a cluster serves a change of another one, or still lacks it when the run ends.
+  /// Its watchers get it with the event of `revision`, or else at once.
+  mutating func recordCopy(
+    _ sample: LagSample, dueAt: SimTime, storedAt revision: Revision?, _ engine: Engine,
+    into results: inout RunRecords
+  ) {
+    let cluster = ClusterID(Int(sample.replica.index))
+    guard logs[cluster] != nil else { return }
+    let source = engine.region(of: ClusterID(Int(sample.source.index)))
+    let change = TimedChange(region: source, start: dueAt, committed: dueAt)
+    if let revision { return copies[cluster][revision, default: []].append((sample.key, change)) }
+    for (index, watcher) in watchers.enumerated() where tallies[watcher.tally].cluster == cluster {
+      guard watcher.checker != nil, watcher.range.contains(sample.key) else { continue }
+      if results.isClosing {
+        recordPending(change, for: index, at: dueAt + sample.lag, engine, into: &results)
+      } else {
+        recordDelay(of: change, to: index, until: engine.now, engine)
+      }
+    }
+  }
+
+  /// Returns the measured changes that the event for `key` at `revision` of `cluster` delivers.
+  private func changes(
+    of key: KeyID, at revision: Revision, in cluster: ClusterID, _ engine: Engine
+  )
+    -> [TimedChange]
+  {
+    guard let origin = logs[cluster]?.origin(of: revision), let writer = origin.writer else {
+      return copies[cluster][revision]?.filter { $0.key == key }.map(\.change) ?? []
+    }
+    guard origin.intended >= engine.measuredFrom else { return [] }
+    let region = engine.plan.loads[writer.load].region
+    return [TimedChange(region: region, start: origin.intended, committed: origin.commit.committed)]
   }
 
   /// Returns the oldest position in the cluster's change log that a watcher still needs. To save
@@ -155,7 +203,10 @@ struct WatchObserver: Sendable {
       if isMeasuring { tallies[tally].events += Int64(events.count) }
       violations = watchers[watcher].checker?.check(events, in: log)
       for event in events {
-        recordEventLatency(
+        for change in changes(of: event.key, at: event.revision, in: cluster, context.engine) {
+          recordDelay(of: change, to: watcher, until: context.now, context.engine)
+        }
+        recordStages(
           event.revision, in: log, of: watcher, from: member, sent, context.engine, &clients)
       }
     case .progress(let revision):
@@ -177,8 +228,8 @@ struct WatchObserver: Sendable {
     }
   }
 
-  /// Records how long the change at `revision` took from its writer to `watcher`.
-  private mutating func recordEventLatency(
+  /// Records the stages of the way from a local writer to `watcher`, for the change at `revision`.
+  private mutating func recordStages(
     _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
     _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
   ) {
@@ -186,9 +237,6 @@ struct WatchObserver: Sendable {
       origin.intended >= engine.measuredFrom
     else { return }
     let (load, commit) = (watchers[watcher].load, origin.commit)
-    recordDelay(
-      of: origin, from: engine.plan.loads[writer.load].region, to: watcher, until: engine.now,
-      in: engine.disruptions.part(ofRequestFrom: origin.intended))
     let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
     let parts = LatencySplit.parts(
       of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
@@ -202,14 +250,14 @@ struct WatchObserver: Sendable {
   }
 
   private mutating func recordDelay(
-    of origin: ChangeLog.Origin, from region: Int, to watcher: Int, until end: SimTime,
-    in part: RunPart
+    of change: TimedChange, to watcher: Int, until end: SimTime, _ engine: Engine
   ) {
-    let (tally, delay) = (watchers[watcher].tally, end - origin.intended)
+    let (tally, region, delay) = (watchers[watcher].tally, change.region, end - change.start)
+    let part = engine.disruptions.part(ofRequestFrom: change.start)
     tallies[tally].delaysByPart[region][part].record(delay.nanoseconds)
-    longestDelay.record(delay, to: tallies[tally].region, madeAt: origin.intended)
-    let sinceCommit = end - min(origin.commit.committed, end)
-    for window in windows.all.indices where windows.contain(origin.intended, window) {
+    longestDelay.record(delay, to: tallies[tally].region, madeAt: change.start)
+    let sinceCommit = end - min(change.committed, end)
+    for window in windows.all.indices where windows.contain(change.start, window) {
       tallies[tally].delays[region][window].total.record(delay.nanoseconds)
       tallies[tally].delays[region][window].sinceCommit.record(sinceCommit.nanoseconds)
     }
@@ -221,39 +269,38 @@ struct WatchObserver: Sendable {
     at end: SimTime, _ engine: Engine, into results: inout RunRecords
   ) {
     for (index, watcher) in watchers.enumerated() {
-      guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
-      else { continue }
+      let cluster = tallies[watcher.tally].cluster
+      guard let next = watcher.checker?.nextRevision, let log = logs[cluster] else { continue }
       for position in (log.history.start..<log.history.end).reversed() {
-        let change = log.history[position]
-        if change.revision < next { break }
-        guard watcher.range.contains(KeyID(UInt32(change.key))),
-          let origin = log.origin(of: change.revision), let writer = origin.writer,
-          origin.intended >= engine.measuredFrom
-        else { continue }
-        tallies[watcher.tally].pending += 1
-        // An event that has only just left says nothing about the delay yet.
-        guard end - origin.intended >= OutageMeter.shortestOutage else { continue }
-        let source = engine.plan.loads[writer.load].region
-        let part = engine.disruptions.part(ofRequestFrom: origin.intended)
-        recordDelay(of: origin, from: source, to: index, until: end, in: part)
-        if let period = part.position.period {
-          results[period: period].markUnrecovered(.watchDelay, .none, age: end - origin.intended)
+        let (key, revision) = (
+          KeyID(UInt32(log.history[position].key)), log.history[position].revision
+        )
+        if revision < next { break }
+        guard watcher.range.contains(key) else { continue }
+        for change in changes(of: key, at: revision, in: cluster, engine) {
+          recordPending(change, for: index, at: end, engine, into: &results)
         }
-        let labels = tallies[watcher.tally].labels(from: source, engine.plan)
-        markCutShort(origin, labels, at: end, in: &results)
-        let region = engine.plan.regions[tallies[watcher.tally].region].name
-        results.markUnrecovered(
-          .watchDelay, Labels([.init(.to, region)]), age: end - origin.intended)
       }
     }
   }
 
-  private func markCutShort(
-    _ origin: ChangeLog.Origin, _ labels: Labels, at end: SimTime, in results: inout RunRecords
+  private mutating func recordPending(
+    _ change: TimedChange, for watcher: Int, at end: SimTime, _ engine: Engine,
+    into results: inout RunRecords
   ) {
-    let sinceCommit = end - min(origin.commit.committed, end)
-    for (index, window) in windows.all.enumerated() where windows.contain(origin.intended, index) {
-      results.markCutShort(.watchDelay, labels, age: end - origin.intended, window: window)
+    let (tally, age) = (watchers[watcher].tally, end - change.start)
+    tallies[tally].pending += 1
+    // An event that has only just left says nothing about the delay yet.
+    guard age >= OutageMeter.shortestOutage else { return }
+    recordDelay(of: change, to: watcher, until: end, engine)
+    if let period = engine.disruptions.part(ofRequestFrom: change.start).position.period {
+      results[period: period].markUnrecovered(.watchDelay, .none, age: age)
+    }
+    results.markUnrecovered(.watchDelay, engine.plan.labels(to: tallies[tally].region), age: age)
+    let labels = tallies[tally].labels(from: change.region, engine.plan)
+    let sinceCommit = end - min(change.committed, end)
+    for (index, window) in windows.all.enumerated() where windows.contain(change.start, index) {
+      results.markCutShort(.watchDelay, labels, age: age, window: window)
       results.markCutShort(.watchCommitDelay, labels, age: sinceCommit, window: window)
     }
   }

@@ -63,11 +63,11 @@ struct NamedObjectObserver: Sendable {
       update(places.indices(of: context.engine.cluster(of: member)), context)
       recordAnswers(of: member, context)
     case .faultChanged: update(places.all.indices, context)
-    case .deferredUpdatesRetried:
-      for (index, place) in places.all.enumerated() {
-        read(place.members[0], of: index, leadsCluster: true, context)
+    case .updatesAccepted(let cluster):
+      for place in places.indices(of: cluster) {
+        read(places.all[place].members[0], of: place, leadsCluster: true, context)
       }
-      update(places.all.indices, context)
+      update(places.indices(of: cluster), context)
     case .clusterRebuilt(let cluster):
       for place in places.indices(of: cluster) { revisions[place] = Revision(0) }
     }
@@ -158,6 +158,10 @@ struct NamedObjectObserver: Sendable {
       requests[read.step]?.value = value
       requests[read.step]?.condition =
         read.freshValues.contains(value) ? .current : exclusion ?? .stale
+      guard requests[read.step]?.condition == .stale else { continue }
+      let keys = context.engine.keys.keysOfSameObject(as: objects[read.object].key)
+      requests[read.step]?.cause = context.federation?.causeOfStaleness(
+        of: keys, in: cluster, context.engine)
     }
   }
 
@@ -174,7 +178,7 @@ struct NamedObjectObserver: Sendable {
       if request.action != .get { request.condition = .current }
     } else {
       // The client has not seen what a member may have read for it.
-      if ended.isServed { (request.value, request.condition) = (nil, .current) }
+      if ended.isServed { request.forgetAnswer() }
       if request.condition == .current { request.condition = outages[ended.place] ?? .current }
     }
     requests[ended.step] = request
@@ -185,8 +189,7 @@ struct NamedObjectObserver: Sendable {
     var all = requests
     // A response that is still on its way has told the client nothing.
     for read in pending where read.isServed {
-      all[read.step]?.value = nil
-      all[read.step]?.condition = .current
+      all[read.step]?.forgetAnswer()
     }
     let steps = context.engine.plan.steps
     return objects.map { strips in

@@ -54,19 +54,8 @@ struct ObjectStrips: Sendable {
   }
 
   private func visibleVersions(at member: MemberIndex, _ context: ClientContext) -> [UInt64] {
-    if let merged = mergedVersions(in: context.engine.cluster(of: member), context) {
-      return merged
-    }
-    guard let value = context.engine.members[member].store.record(of: key)?.value, !value.isRemoval
-    else { return [] }
-    return [value.identity]
-  }
-
-  /// Returns what the conflict rule makes of all clusters' versions; nil without such a rule.
-  private func mergedVersions(in cluster: ClusterID?, _ context: ClientContext) -> [UInt64]? {
-    context.engine.keys.sharedObjectNumber(of: key).flatMap {
-      context.federation?.shared?.visibleUpdates(of: $0, in: cluster)
-    }
+    context.federation?.servedVersions(of: key, at: member, context.engine)
+      ?? context.engine.members[member].store.record(of: key).map { [$0.value.identity] } ?? []
   }
 
   /// Reads the store of `member`, which is the first of `place` to reach its revision and, if it
@@ -83,12 +72,10 @@ struct ObjectStrips: Sendable {
     guard found != versions[place] else { return isPlacedAnew }
     (versions[place], values[place]) = (found, Self.value(of: found, context.engine.plan))
     let before = newestValue(for: cluster)
-    if let merged = mergedVersions(in: nil, context) {
-      newest[ClusterID(0)] = Self.value(of: merged, context.engine.plan)
-    } else if !isFederated {
-      if leadsCluster { newest[cluster] = values[place] }
-    } else if context.engine.keys.catalogue.owner(of: key) == cluster {
-      newest[ClusterID(0)] = values[place]
+    if let latest = context.federation?.newestVersions(of: key, context.engine) {
+      newest[ClusterID(0)] = Self.value(of: latest, context.engine.plan)
+    } else if leadsCluster {
+      newest[cluster] = values[place]
     }
     return isPlacedAnew || newestValue(for: cluster) != before
   }

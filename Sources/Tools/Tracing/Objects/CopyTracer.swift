@@ -73,7 +73,7 @@ final class CopyTracer {
       routes[Int(sample.replica.index)].isExpected = true
     case .sampled:
       for index in routes.indices where routes[index].copy == nil && index != source.number {
-        let cause = run.lagCause(from: source, to: ClusterID(index))
+        let cause = run.lagCause(of: key, in: ClusterID(index))
         routes[index].waits.add(now - max(sampledAt, dueAt), to: cause, at: now)
       }
       sampledAt = now
@@ -128,6 +128,8 @@ final class CopyTracer {
       if number > version, own?.text != versionText, routes[cluster.number].defeat == nil {
         routes[cluster.number].successor = own?.text
       }
+    case .deferred where number == version && routes[cluster.number].copy == nil:
+      routes[cluster.number].watchEvents.append(("stored, but held back", now))
     case .converged: hasConverged = now > dueAt
     default: break
     }

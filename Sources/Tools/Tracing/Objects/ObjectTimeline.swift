@@ -19,8 +19,6 @@ final class ObjectTimeline {
   private var book: VersionBook
   private var entries: [(time: SimTime, cluster: ClusterID, text: String)] = []
   private var omittedCount: Int = 0
-  /// Whether a cluster has held back the latest version, which all others may have.
-  private var hasDeferred: Bool = false
   /// The clusters whose lookups omit the followed endpoints. Never iterated.
   private var omitting: Set<ClusterID> = []
 
@@ -40,13 +38,11 @@ final class ObjectTimeline {
       if case .written = event, let staleness, now <= staleness.lowerBound {
         (entries, omittedCount) = ([], 0)
       }
-      if case .written = event { hasDeferred = false }
       let version = book.record(event, in: cluster, at: now)
       let name = version?.text ?? "an earlier version"
       if case .copied = event, let defeat = book.defeat(of: version, in: cluster, at: now) {
         add("\(name) arrives and \(defeat.text)", in: cluster)
-        if defeat.fate == .deferred { hasDeferred = true }
-      } else if event != .converged || !hasDeferred {
+      } else {
         add(sentence(about: event, of: name, in: cluster), in: cluster)
       }
       return event != .converged || now < staleness?.upperBound ?? .distantFuture
@@ -105,7 +101,8 @@ final class ObjectTimeline {
         + "(\(write.endpoints.map { counted($0, "endpoint") } ?? "\(write.bytes) bytes"))"
     case .sent(_, let carrier, let peer, nil) where carrier != .gossip:
       "\(version) is lost on its way to \(name(peer))"
-    case .sent, .hidden: nil
+    case .sent, .merged: nil
+    case .deferred: "\(version) arrives and is held back, because its timestamp is too far ahead"
     case .copied(let samples, _):
       samples.last.map {
         "\(version) is visible here, \($0.lag.plainText) after "

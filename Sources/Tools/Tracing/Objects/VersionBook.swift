@@ -34,7 +34,7 @@ struct VersionBook {
   private var byIdentity: [UInt64?: Version] = [:]
   private var byTime: [SimTime: Version] = [:]
   private var hasConverged: Bool = false
-  /// The fate of the version whose `copied` event comes next; nil if it is visible.
+  /// The fate of the version whose `copied` event comes next; nil without a conflict rule.
   private var fate: (fate: SharedObjects.Fate, cluster: ClusterID, time: SimTime)?
 
   init(_ run: TracedRun, _ key: KeyID) {
@@ -57,9 +57,10 @@ struct VersionBook {
       byIdentity[write.identity] = byTime[now]
       return byTime[now]
     case .sent(let identity, _, _, _), .ordered(_, let identity): return byIdentity[identity]
+    case .deferred(let identity): return byIdentity[identity]
     case .withdrawn: return byIdentity[nil]
     case .copied(let samples, _): return samples.last.flatMap { byTime[$0.acknowledgedAt] }
-    case .hidden(let new):
+    case .merged(let new):
       fate = (new, cluster, now)
       return nil
     default:
@@ -80,8 +81,6 @@ struct VersionBook {
     case .lost(let winner): return Defeat(text: "loses to \(name(winner))", fate: fate.fate)
     case .replaced(let successor):
       return Defeat(text: "has already been replaced by \(name(successor))", fate: fate.fate)
-    case .deferred:
-      return Defeat(text: "is held back, because its timestamp is too far ahead", fate: fate.fate)
     }
   }
 }

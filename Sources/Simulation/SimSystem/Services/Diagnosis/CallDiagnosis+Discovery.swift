@@ -30,6 +30,7 @@ extension CallDiagnosis {
     guard let federation = context.engine.plan.federation,
       context.looksUpEndpoints || !federation.system.forwardsLookups
     else { return nil }
+    if hasOnlyConflictingExports(hop, context) { return .portConflict }
     if site != nil, hop.timeLeft != nil, ejects { return .ejection }
     if let site, site >= context.engine.groups.count { return .staticEndpoints }
     let isUp = context.engine.members[hop.member].isUp
@@ -48,6 +49,17 @@ extension CallDiagnosis {
       return isOutdated(hop, context) ? .endpointSync : nil
     }
     return federation.peerHealth == nil ? .watchTimeout : .peerProbes
+  }
+
+  /// Returns whether the caller of `hop` ignores every cluster with endpoints because of its port.
+  private func hasOnlyConflictingExports(_ hop: MeshHop, _ context: ClientContext) -> Bool {
+    guard let directory = context.federation?.directory else { return false }
+    let (service, store) = (ServiceID(hop.service), context.engine.members[hop.member].store)
+    let serving = directory.clusters(of: service).filter {
+      context.readyEndpoints(of: service, at: $0.number) > 0
+    }
+    return !serving.isEmpty
+      && serving.allSatisfy { directory.hasPortConflict(service, in: $0, seenBy: store) }
   }
 
   /// Returns whether the endpoints of `service` at `place` are exported by now.

@@ -1,0 +1,180 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+
+/// Finds what delays the copies between two clusters at this moment.
+struct LagDiagnosis: Sendable {
+  @Indirect var setup: FederationSetup
+
+  /// Whether a mirror can pass over a change, and so never copy it.
+  var mayDropChanges: Bool { !setup.keepsOrder && setup.strategy.mirrorsPeers }
+
+  /// Returns whether the mirror of `link` will never copy the missing change at `revision`.
+  func hasDropped(_ revision: Revision, on link: FederationLink, _ transport: FederationTransport)
+    -> Bool
+  {
+    mayDropChanges && transport.agents[link.importer].hasDropped(revision, of: link.origin)
+  }
+
+  /// Returns why the mirror of `link` has dropped changes.
+  func causeOfDrop(on link: FederationLink, _ transport: FederationTransport, _ engine: Engine)
+    -> LagCause
+  {
+    if engine.groups[link.importer].alarmCount > 0 { return .quota }
+    if case .stopped = transport.agents[link.importer].mirrorBlocker(of: link.origin) {
+      return .mirrorStopped
+    }
+    return .skipped
+  }
+
+  /// Returns why the hub has evicted `member`, which is healthy.
+  func causeOfEviction(of member: ClusterID) -> LagCause {
+    let offsets = setup.clockOffsets
+    let isBehind = offsets[member, default: .zero] < offsets[setup.center, default: .zero]
+    return isBehind && setup.placement?.health?.trustsTimestamps == true
+      ? .clockBehind : .wronglyEvicted
+  }
+
+  /// Returns the pairs of clusters between which the copies on `link` travel.
+  private func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
+    let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
+    return [(link.origin, relay), (relay, link.importer)].filter { $0.0 != $0.1 }
+  }
+
+  /// Returns whether a cluster on the way of `link` is down or cut off.
+  func isInterrupted(
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    for (from, to) in hops(of: link) {
+      let isCut = isCut(from, to, transport, engine)
+      if isCut || isDown(from, transport, engine) || isDown(to, transport, engine) { return true }
+    }
+    return false
+  }
+
+  /// Returns whether the way of `link` is cut although all of its clusters have a leader.
+  func isPartitioned(
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let hops = hops(of: link)
+    return hops.contains { isCut($0, $1, transport, engine) }
+      && hops.flatMap { [$0, $1] }.allSatisfy { engine.groups[$0].reachableLeader != nil }
+  }
+
+  private func isCut(
+    _ one: ClusterID, _ other: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let paths = [transport.path(from: one, to: other), transport.path(from: other, to: one)]
+    return paths.compactMap(\.self).contains(where: engine.network.isCut)
+  }
+
+  /// Returns what currently delays the copies on `link`.
+  func lagCause(
+    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause {
+    if isInterrupted(link, transport, engine) {
+      let isRestarting = !transport.hubLeases[link.importer].isLeading
+      return isRestarting && engine.disruptions.activeCount == 0 ? .agentRestart : .outage
+    }
+    // A hub writes a Work for each copy, whereas any other source only serves a watch.
+    let isHubFull = link.origin == setup.authority && engine.groups[link.origin].isOutOfSpace
+    if isHubFull { return .quota }
+    for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
+    if link.origin == setup.authority, let cause = hubLagCause(transport) {
+      return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
+    }
+    for (from, to) in hops(of: link) {
+      if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
+    }
+    if let hub = setup.authority, link.origin == hub {
+      let heal = engine.disruptions.lastHeal
+      if transport.agents[hub].awaitsCall(to: link.importer, sentBefore: heal) { return .lostCall }
+      if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
+    }
+    if setup.placement?.rollout != nil { return .rollout }
+    return switch setup.strategy.carrier {
+    case .gossip: .gossip
+    case .list: .listInterval
+    case .watch, .push: .transit
+    }
+  }
+
+  func isDown(
+    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
+  }
+
+  /// Returns what delays the hub's controllers; nil if nothing does.
+  func hubLagCause(_ transport: FederationTransport) -> LagCause? {
+    switch transport.agents[setup.center].hubBlocker {
+    case .writeLimit: .hubWriteLimit
+    case .callLimit: .callLimit
+    case .workers: .workers
+    case .listing: .hubStart
+    case .retryBackoff: .retryBackoff
+    default: nil
+    }
+  }
+
+  /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
+  private func mirrorLagCause(
+    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause? {
+    let now = engine.now
+    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+    let isCongested = Congestion.DelayCause.allCases.contains {
+      engine.network.congestion.backlog(by: $0, on: link, at: now) >= OverloadMeter.saturatedWait
+    }
+    switch transport.agents[to].mirrorBlocker(of: from) {
+    case .writeLimit: return .copyWriteLimit
+    case .exportLimit: return .exportLimit
+    case .debounce: return .debounce
+    case .claims: return .claims
+    case .callLimit: return .callLimit
+    case .stopped: return .mirrorStopped
+    case .retryBackoff: return .copyRetry
+    case .reconnectBackoff:
+      // A mirror of full lists also waits between two lists.
+      return setup.strategy.carrier == .list && transport.agents[to].hasConnection(to: from)
+        ? .listInterval : .reconnectBackoff
+    case _ where isCongested: return .link
+    case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
+    case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
+    // Copies also pile up behind a slow commit, which a larger batch would not shorten.
+    case .batchLimit where hasSlowDisk(to, engine), .copyWorkers where hasSlowDisk(to, engine):
+      return nil
+    case .batchLimit: return .batchLimit
+    case .copyWorkers: return .copyWorkers
+    case .listing where setup.strategy.carrier != .list: return .relist
+    case .silence(let since)
+    where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
+      if setup.strategy.carrier == .list { return .retransmissionBackoff }
+      // Once the watch has timed out, the silence is that of an attempt to reconnect.
+      guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
+      // The timer that fires first ends the silence.
+      let retransmission = transport.agents[from].nextRetransmission(to: to) ?? .distantFuture
+      return retransmission < timeout ? .retransmissionBackoff : .deadStream
+    case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
+    default: return nil
+    }
+  }
+
+  /// Returns whether a fault adds a notable time to the commits of `cluster`.
+  private func hasSlowDisk(_ cluster: ClusterID, _ engine: Engine) -> Bool {
+    let members = engine.groups[cluster].members
+    let slow = members.filter { engine.members[$0].disk.extra >= OverloadMeter.saturatedWait }
+    return slow.count > members.count / 2 || slow.contains { $0 == engine.groups[cluster].leader }
+  }
+
+  private func isRetransmitting(between a: ClusterID, and b: ClusterID, _ engine: Engine) -> Bool {
+    [(a, b), (b, a)].contains { from, to in
+      let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+      return engine.network.congestion.backlog(by: .loss, on: link, at: engine.now) > .zero
+    }
+  }
+}
