@@ -92,8 +92,10 @@ package struct RemedyCatalog {
   {
     // The keys of the network are named without their section, so that they reach all links.
     let declared = ScenarioSchema.tunableKeys.first { [key, "network.\(key)"].contains($0.path) }
-    guard let field = declared?.field else { return [] }
+    guard let field = declared?.field, canSet(key) else { return [] }
     return field.tunings.filter { goal.map($0.goals.contains) ?? true }.compactMap { tuning in
+      let companionKey = tuning.companion?.prefix { $0 != "=" }
+      if let companionKey, !canSet(String(companionKey)) { return nil }
       let changes = (services ?? owners(of: key)).map { service in
         [tuning.companion, "\(key)=\(value(of: key, tuning, in: service))"]
           .compactMap { $0.map { path($0, of: service) } }
@@ -103,6 +105,14 @@ package struct RemedyCatalog {
       }
       return Remedy(changes, field: words(for: last, field, tuning), risk: tuning.risk)
     }
+  }
+
+  /// Returns whether an operator can change `key`. Under a preset, that needs a setting of the real
+  /// system, unless the scenario itself has departed from that system by setting the key.
+  private func canSet(_ key: String) -> Bool {
+    guard key.hasPrefix("federation."), let preset = plan.federation?.preset else { return true }
+    let written = key.split(separator: ".").reduce(document) { $0?[String($1)] }
+    return written != nil || preset.hasSetting(at: key)
   }
 
   /// Returns the election timeout of `tuning` with a heartbeat of a tenth, as in etcd's defaults.

@@ -92,12 +92,14 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
     }
   }
 
-  /// What Istio needs to behave as `endpointChoice: ambassador` does.
+  /// What Istio needs to behave as `endpointChoice: ambassador` does. Its retries change the
+  /// locality after every second try, and the caller's zone and region are two localities.
   package static var istioFailover: String {
     "a DestinationRule with \(ejectionLimit): 100, \(connectTimeout): 1s and "
       + "\(localityFailover) to the nearest region, and a VirtualService whose retries have "
-      + "\(attempts): 2, \(retryRemoteLocalities): true, \(retryOn): connect-failure,reset,503 "
-      + "and a \(perTryTimeout) of 1s plus the server's time"
+      + "\(attempts): 4, \(retryRemoteLocalities): true, \(retryOn): connect-failure,reset,503 "
+      + "and a \(perTryTimeout) of 1s plus the server's time. Istio tries each locality twice, so "
+      + "callers need a timeout above 4s, which is longer than is simulated here"
   }
 
   /// What Karmada needs before it moves pods away from a cluster that is lost for `seconds`.

@@ -17,9 +17,13 @@ struct FederationPresetTable {
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
+    let ends: [(String, String)] = [
+      (FederationConstant.copies.rawValue, preset.scope.text),
+      (FederationConstant.omissions.rawValue, preset.omissions),
+    ]
     let remarks =
       preset.usageNotes.map { ($0.rawValue, $1) } + preset.mechanics.map { ($0.key, $0.value) }
-      + [(FederationConstant.omissions.rawValue, preset.omissions)]
+      + ends
     return Listing(
       ["constant", "value", "system", "source"],
       [head, [FederationConstant.evidence.rawValue, evidence.kind, system, evidence.source]] + rows

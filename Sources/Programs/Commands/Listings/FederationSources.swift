@@ -79,6 +79,7 @@ enum FederationConstant: String {
   case writesKey = "controllers.writes"
   case workersKey = "controllers.workers"
   case driftKey = "placement.correctDrift"
+  case copies
   case omissions = "not modeled"
 }
 

@@ -53,6 +53,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case unavailableDatabase = "W215"
   case lenientPass = "W216"
   case doubtfulChange = "W217"
+  case unlikeRealSystem = "W218"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -130,6 +131,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .lenientPass:
       "A limit is met only because it pools regions, loads or kinds of request, or leaves out "
         + "failed or unfinished work. It would not be met with strictLimits."
+    case .unlikeRealSystem:
+      "The real system of the preset would not copy a named object, or would copy a Secret."
     case .doubtfulChange:
       "A change exceeds the limit of a --fail-on rule, but the seeds cannot tell it from luck."
     }

@@ -82,6 +82,13 @@ extension Plan {
     {
       notes += "; service discovery is assumed to bypass the hub"
     }
+    let writers = loads.filter {
+      $0.apiServerZone == nil && $0.mix.contains(where: \.operation.isWrite)
+    }
+    let differences = writers.compactMap {
+      federation.differenceFromRealSystem(for: $0.resource, in: $0.namespace)
+    }
+    if let difference = differences.first { notes += "; \(difference)" }
     let center =
       strategy.hasCenter ? federation.center : strategy.has(.primary) ? federation.hub : nil
     return FederationSummary(

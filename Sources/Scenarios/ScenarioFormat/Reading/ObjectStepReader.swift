@@ -111,6 +111,7 @@ struct ObjectStepReader {
     var objects: [NamedObject] = []
     for put in puts where !objects.contains(put.request.object) {
       objects.append(put.request.object)
+      compareWithRealSystem(put, &findings)
     }
     let limit = SizeLimit.namedObjects
     if let extra = objects.dropFirst(limit.maximum).first,
@@ -131,6 +132,21 @@ struct ObjectStepReader {
       checkOwner(of: step, firstPut: first, &findings)
       warnOfUnwrittenValue(of: step, among: own.compactMap(\.request.value), &findings)
     }
+  }
+
+  private func compareWithRealSystem(_ put: Step, _ findings: inout Findings) {
+    let kind = put.request.object.kind
+    guard let federation = layout.federation,
+      let difference = federation.differenceFromRealSystem(for: kind, in: LoadPlan.defaultNamespace)
+    else { return }
+    let clusters = layout.groups.prefix(8).map { quoted($0.name) }.joined(separator: ", ")
+    let rule = "\"share\": [{\"resource\": \"Secret\", \"with\": [\(clusters)]}]"
+    findings.add(
+      .unlikeRealSystem, difference, at: put.view.caret("object"),
+      help: federation.strategy.has(.makeMirror)
+        ? "to copy it here too, add \(rule) to \"federation\""
+        : "this run copies it anyway; for a generic agent, replace \"preset\" with "
+          + "\"strategy\": \(quoted(federation.strategy.rawValue))")
   }
 
   private func rejectUnknownObject(of step: Step, among names: [String], _ findings: inout Findings)
