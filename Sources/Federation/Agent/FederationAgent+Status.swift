@@ -41,7 +41,9 @@ extension FederationAgent {
   /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
   public func mirrorBlocker(of source: ClusterID) -> ProgressBlocker? {
     guard let i = mirror(of: source) else { return nil }
-    if mirrors[i].pending?.retryAt != nil { return .retryBackoff }
+    if mirrors[i].pending?.retryAt != nil || mirrors[i].nextRetryTime < .distantFuture {
+      return .retryBackoff
+    }
     if let blocker = mirrors[i].budget.blocker {
       if case (.claims, .callLimit) = (blocker, member?.claimBlocker) { return .callLimit }
       return blocker

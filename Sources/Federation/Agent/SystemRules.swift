@@ -46,8 +46,13 @@ public struct SystemRules: Equatable, Sendable {
   /// has them in memory, KVStoreMesh in an etcd without a volume).
   public var forgetsServices = false
   /// Whether a Kubernetes cluster exports the addresses of its pods, which other clusters then call
-  /// directly (Cilium: the Backends of a ClusterService).
+  /// directly (Cilium: the Backends of a ClusterService; Karmada: deriveEndpointSlice).
   public var exportsPods: Bool = false
+  /// Whether the oldest export decides the port of a service (KEP-1645). Cilium matches backends by
+  /// the port's name instead (service_merger.go).
+  public var hasPortConflicts: Bool = true
+  /// Whether an agent must hold a Lease. Each replica of Cilium's clustermesh-apiserver is active.
+  public var electsLeader: Bool = true
   /// Whether the removal of a copy must complete before the object can be assigned to that cluster
   /// again (the finalizer of Karmada's Work).
   public var removesFirst = false

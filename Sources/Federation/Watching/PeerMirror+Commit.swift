@@ -29,6 +29,8 @@ extension PeerMirror {
     let next =
       if let revision = reflector.list.revision {
         nextListingCommit(at: revision, room, context.store, context.catalogue, context.now)
+      } else if refused != nil {
+        nextRetry(room, &context)
       } else {
         nextRestoration(room, &context) ?? nextWatchCommit(room, &context)
       }
@@ -59,7 +61,7 @@ extension PeerMirror {
 
   /// Whether it has copies to write.
   var hasWork: Bool {
-    reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
+    reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty || refused != nil
   }
 
   private mutating func propose(
@@ -73,7 +75,7 @@ extension PeerMirror {
   }
 
   /// Whole frames up to `room` copies, or part of a larger one.
-  private mutating func nextWatchCommit(_ room: Int, _ context: inout AgentContext)
+  mutating func nextWatchCommit(_ room: Int, _ context: inout AgentContext)
     -> PendingCommit?
   {
     guard let first = inbox.first else { return nil }
@@ -154,6 +156,8 @@ extension PeerMirror {
     _ commit: PendingCommit, at revision: Revision, _ context: inout AgentContext
   ) {
     cursor = commit.cursor
+    refused?.endCommit(succeeded: true, at: context.now)
+    if refused?.isEmpty == true { refused = nil }
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
     meetBookmark()
     switch commit.cursor {

@@ -22,10 +22,10 @@ extension PeerMirror {
   }
 
   /// The reason why the next stream must list; nil if it can resume the watch.
-  private var listingReason: ListReason? {
+  var listingReason: ListReason? {
     switch cursor {
     case .none: .first
-    case .listing: reflector.relistReason ?? .unfinished
+    case .listing: reflector.relistReason ?? (refused == nil ? .unfinished : nil)
     case .listed, .watching, .torn:
       reflector.relistReason ?? (settings.fetchesLists ? .polled : nil)
     }
@@ -105,12 +105,6 @@ extension PeerMirror {
       for event in frame.events { budget.claimIfNeeded(event.key, event.value, context) }
     }
     inbox.accept(frame)
-    // A new event does not wait for the backoff of a work queue.
-    if refusalBackoff != nil, inbox.received > before, !frame.events.isEmpty,
-      let retryAt = pending?.retryAt
-    {
-      pending?.retryAt = min(retryAt, context.now + settings.commitRetryAfter)
-    }
     if inbox.received == before {
       // Repeated or early: say again where we are, for the sender's timers.
       context.send(acknowledgement, to: origin, .control)

@@ -61,6 +61,8 @@ public struct PeerMirror: Sendable {
   var pending: PendingCommit?
   /// The waits after a refused transaction; nil if they are those after an unknown outcome.
   var refusalBackoff: RetryPolicy?
+  /// The copies that back off after a refusal; nil if there are none.
+  var refused: RefusedCopies?
   /// The end of the last frame that takes several transactions: before the cursor is there, it says
   /// nothing about the copies of their first.
   var tornUntil = Revision(0)
@@ -156,7 +158,8 @@ public struct PeerMirror: Sendable {
     acknowledge(&context)
     let resend = reflector.isListening ? resendAt : .distantFuture
     let deadline = min(
-      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, budget.nextDeadline)
+      reflector.nextDeadline, resend, pending?.retryAt ?? nextRetryTime, sweepAt,
+      budget.nextDeadline)
     alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
 
@@ -185,23 +188,8 @@ public struct PeerMirror: Sendable {
     connect(&context)
   }
 
-  /// Ends a make-mirror whose copies have been refused. Other mirrors repeat the transaction later.
-  private mutating func handleNoSpace(_ token: CommitToken, _ context: inout AgentContext) {
-    guard let commit = pending, commit.token == token else { return }
-    // A real make-mirror has no cursor, so a transaction with nothing else cannot end it.
-    let hasCopies = commit.mutations.count > 1 || inbox.waitingEvents.first != nil
-    if settings.habits.contains(.stopsWhenGone), hasCopies {
-      exit(&context)
-    } else if let refusalBackoff {
-      pending?.failures += 1
-      pending?.retryAt = context.now + refusalBackoff.wait(afterFailures: commit.failures)
-    } else {
-      commitUnknown(token, context.now)
-    }
-  }
-
   /// Ends the process after an error, as etcdctl make-mirror does.
-  private mutating func exit(_ context: inout AgentContext) {
+  mutating func exit(_ context: inout AgentContext) {
     endStream()
     reflector.stop()
     pending = nil
@@ -233,7 +221,7 @@ public struct PeerMirror: Sendable {
 
   /// Discards the received frames and `listFence`, and expects the changes after `revision`.
   mutating func resetInbox(after revision: Revision) {
-    listFence = nil
+    (listFence, refused) = (nil, nil)
     budget.forgetEvents()
     inbox = FrameInbox(after: revision, limit: settings.windowFrames)
   }

@@ -182,6 +182,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case clockBehind, wronglyEvicted
   /// The hub's deletion policy keeps the copies of a deleted object.
   case orphaned
+  /// An agent has yet to leave an etcd member that does not answer.
+  case silentMember
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

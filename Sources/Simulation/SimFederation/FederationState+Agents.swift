@@ -141,6 +141,14 @@ extension FederationState {
     for number in inFlight { reportCommitOutcomeUnknown(number, &engine) }
   }
 
+  /// Moves the agent of `cluster` to another member, unless its own answers again.
+  mutating func leaveSilentMember(of cluster: ClusterID, _ engine: inout Engine) {
+    transport.isTimingOut[cluster] = false
+    guard transport.hasSilentMember(cluster, engine) else { return }
+    handleCrash(of: transport.localMembers[cluster], &engine)
+    publishMissedEndpoints(of: cluster, &engine)
+  }
+
   /// Connects the agent of `cluster` to the cluster's first running member.
   public mutating func reconnectAgent(of cluster: ClusterID, _ engine: inout Engine) {
     if let member = transport.switchMember(of: cluster, engine) {
@@ -202,6 +210,9 @@ extension FederationState {
           write, from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
       }
     case .commit(let token, let mutations, let work):
+      if engine.disruptions.activeCount > 0 {
+        transport.timeOutMemberIfSilent(of: cluster, &engine)
+      }
       let isProposed = transport.propose(mutations, token, in: cluster, after: work, &engine)
       if !isProposed { stepAgent(cluster, .outcomeUnknown(token), &engine) }
     case .wake(let component, let time):

@@ -90,6 +90,8 @@ extension FederationState {
   /// Lets the leader of `cluster` renew its Lease, or another candidate take it over.
   mutating func checkLease(of cluster: ClusterID, _ engine: inout Engine) {
     let (now, region, lease) = (engine.now, transport.region(of: cluster), leases[cluster])
+    // An agent without a Lease needs only the time until the next check to start.
+    let duration = plan.system.electsLeader ? AgentLease.duration : .zero
     let connected = engine.groups[cluster].members.filter {
       engine.isRunning($0) && engine.members[$0].knownLeader != .none
     }
@@ -98,7 +100,7 @@ extension FederationState {
     {
       leases[cluster].renewedAt = engine.disruptions.activeCount > 0 ? now : nil
       if engine.disruptions.activeCount == 0 { return }
-    } else if now - (lease.renewedAt ?? now) >= AgentLease.duration,
+    } else if now - (lease.renewedAt ?? now) >= duration,
       let successor = connected.first(where: { !lease.crashed.contains($0) })
     {
       (leases[cluster].holder, leases[cluster].renewedAt) = (successor, now)

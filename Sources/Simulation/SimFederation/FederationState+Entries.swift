@@ -47,6 +47,9 @@ extension FederationState {
       checker.memberLags[cluster].localMemberApplied(entry.revision, at: engine.now)
     } else if isFirst {
       checker.memberLags[cluster].otherMemberApplied(entry.revision, at: engine.now)
+      if engine.disruptions.activeCount > 0 {
+        transport.timeOutMemberIfSilent(of: cluster, &engine)
+      }
     }
     guard isFirst else { return }
     // An agent writes a cursor or a version stamp in the same transaction as its copies.

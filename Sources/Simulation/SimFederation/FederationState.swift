@@ -28,6 +28,8 @@ public enum FederationEvent: EventPayload {
   case probeRetransmission(slot: UInt32)
   /// The clock of a cluster has come close enough to the timestamp of a deferred update.
   case deferralEnded(KeyID, ClusterID)
+  /// An agent has waited for its etcd member for the time of a request.
+  case memberTimeout(ClusterID)
 
   public var digestCode: UInt8 {
     switch self {
@@ -43,6 +45,7 @@ public enum FederationEvent: EventPayload {
     case .mirrorRestart: 111
     case .probeRetransmission: 112
     case .deferralEnded: 120
+    case .memberTimeout: 121
     }
   }
 }
@@ -99,6 +102,7 @@ public struct FederationState: Sendable {
     case .probeRetransmission(let slot): transport.retransmitProbe(slot, &engine)
     case .deferralEnded(let key, let cluster):
       acceptUpdates(of: key, in: cluster, after: nil, engine)
+    case .memberTimeout(let cluster): leaveSilentMember(of: cluster, &engine)
     case .submit(let service, let step): submitTemplate(of: service, step: step, &engine)
     }
   }

@@ -9,6 +9,8 @@ public struct AddOnSettings: Equatable, Sendable {
   public var workload: Workload?
   /// The timers with which an add-on in the cluster elects its leader; nil if there is none.
   public var election: KubernetesSettings.Election?
+  /// Whether the add-on holds that election. If not, each replica works as soon as it has started.
+  public var needsLease: Bool = true
   /// The regions from which a controller outside of the cluster may call it.
   public var remoteRegions: [Int] = []
   /// The Deployments that the controllers apply, by the number of their name.

@@ -5,6 +5,12 @@ import FedsimSimKernel
 extension KubernetesCluster {
   public func addOn(on machine: Int) -> ProcessID { ProcessID(.addOn, machine) }
 
+  /// The first machine on which an add-on without a Lease works; nil if there is none.
+  public var activeAddOnMachine: Int? {
+    guard context.layout.addOns?.needsLease == false else { return nil }
+    return addOns.indices.first { addOns[$0].isLeader && !isFaulty(addOn(on: $0)) }
+  }
+
   /// Returns the ID of the Deployment whose name has this number; nil if it does not exist.
   public func deploymentID(named name: Int) -> ObjectID? { rollouts.deploymentID(named: name) }
 

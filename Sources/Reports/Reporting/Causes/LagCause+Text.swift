@@ -50,6 +50,12 @@ extension LagCause {
       named("the wait for TCP's next retransmission after the outage", nil)
     case .quota: outcome.exhaustedQuota
     case .hubStart: named("a restarted hub that is filling its caches", nil)
+    case .silentMember:
+      named("an agent waiting for an etcd member that does not answer", .requestTimeout)
+    case .copyRetry where outcome.total(.alarms) > 0:
+      named(
+        "an agent's backoff after the NOSPACE alarm",
+        outcome.system?.failover == .noHub ? nil : .retryBackoff)
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)

@@ -60,6 +60,7 @@ package enum FederationPreset: String, CaseIterable {
     // The propagated object is a template (pkg/apis/policy/v1alpha1/propagation_helper.go).
     plan.placement.division = .duplicated
     plan.system.relaysServices = true
+    plan.system.exportsPods = true
     plan.system.choosesByName = true
     plan.system.removesFirst = true
     plan.system.drawsReplicaTies = true
@@ -169,6 +170,7 @@ package enum FederationPreset: String, CaseIterable {
       plan.watches.actAsClusterMesh()
       plan.watches.pageSize = 256
       plan.system.exportsPods = true
+      (plan.system.hasPortConflicts, plan.system.electsLeader) = (false, false)
       // The chart's etcd.qps for clustermesh-apiserver.
       plan.controllers.exports = RateLimit(perSecond: 20, burst: 20)
       // The etcd client's keepalive is 15 s, with a timeout of 25 s (pkg/kvstore/etcd.go).

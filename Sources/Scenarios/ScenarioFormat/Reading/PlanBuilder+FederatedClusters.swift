@@ -141,6 +141,7 @@ extension PlanBuilder {
       let first = cluster.initialDeployments(of: groups[cluster.group].plan)
       var addOns = AddOnSettings()
       addOns.election = hasAgent(in: cluster.group) ? KubernetesSettings.Election() : nil
+      addOns.needsLease = federation.system.electsLeader
       addOns.reservedDeployments = created.count
       addOns.managedDeployments = federation.services.indices
         .filter { federation.services[$0].replicas != nil }.map { first + $0 }

@@ -84,6 +84,10 @@ struct LagDiagnosis: Sendable {
     let isHubFull = link.origin == setup.authority && engine.groups[link.origin].isOutOfSpace
     if isHubFull { return .quota }
     for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
+    for (from, to) in hops(of: link) where transport.isTimingOut[from] || transport.isTimingOut[to]
+    {
+      return .silentMember
+    }
     if link.origin == setup.authority, let cause = hubLagCause(transport) {
       return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
     }

@@ -32,7 +32,9 @@ public struct FederationTransport: Sendable {
 
   public private(set) var agents: IndexedTable<ClusterID, FederationAgent>
   /// The etcd member whose store each agent reads and writes.
-  public private(set) var localMembers: IndexedTable<ClusterID, MemberIndex>
+  public internal(set) var localMembers: IndexedTable<ClusterID, MemberIndex>
+  /// Whether each agent waits for the timeout of a member that does not answer.
+  var isTimingOut: IndexedTable<ClusterID, Bool>
   /// The time at which each agent last started.
   private(set) var startedAt: IndexedTable<ClusterID, SimTime>
   /// The time at which each cluster last came back as a whole. Its pods outlive its agent.
@@ -75,6 +77,7 @@ public struct FederationTransport: Sendable {
     var setupOfFull = setup
     setupOfFull.watches.costs.writeTime = .zero
     localMembers = IndexedTable(homes)
+    isTimingOut = IndexedTable(repeating: false, count: count)
     agents = IndexedTable(
       sites.indices.map { FederationAgent($0, full.contains($0) ? setupOfFull : setup, seed: seed) }
     )
@@ -154,17 +157,6 @@ public struct FederationTransport: Sendable {
     // Reading the backlog copies the agent, and only a hub has one.
     guard cluster == hub, let count = agents[cluster].backlog else { return }
     largestBacklog = max(largestBacklog ?? 0, count)
-  }
-
-  /// Connects the agent to the first running member of `cluster`, preferably in its own region.
-  /// Returns that member, or nil if the connection is unchanged.
-  mutating func switchMember(of cluster: ClusterID, _ engine: Engine) -> MemberIndex? {
-    if isFull[cluster], engine.members[localMembers[cluster]].isUp { return nil }
-    let up = engine.groups[cluster].members.filter { engine.members[$0].isUp }
-    let first = up.first { engine.region(of: $0) == region(of: cluster) } ?? up.first
-    guard let first, first != localMembers[cluster] else { return nil }
-    localMembers[cluster] = first
-    return first
   }
 
   /// Emits the number of API calls that the hub and each agent have made.
@@ -292,6 +284,7 @@ public struct FederationTransport: Sendable {
     guard !usesAPIServers || !isFull[cluster] else {
       return requests.append((cluster, .commit(nil, mutations)))
     }
+    timeOutMemberIfSilent(of: cluster, &engine)
     engine.proposeLater(.mutations(mutations), at: localMembers[cluster])
   }
 

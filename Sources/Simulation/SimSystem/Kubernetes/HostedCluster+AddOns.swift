@@ -9,7 +9,9 @@ extension HostedCluster {
 
   mutating func setLeading(_ isLeading: Bool, on machine: Int, at now: SimTime) {
     guard isLeading || addOnLeader == machine else { return }
-    addOnLeader = isLeading ? machine : nil
+    // Without a Lease, a replica that starts does not replace one that works.
+    if isLeading, addOnLeader != nil, layout.addOns?.needsLease == false { return }
+    addOnLeader = isLeading ? machine : model.activeAddOnMachine
     // The calls of a process end with it.
     if !isLeading, hasLocalApplier { model.connect(.local, from: agentMachine, at: now) }
     placeAgent(at: now)
