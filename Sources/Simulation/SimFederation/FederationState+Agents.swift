@@ -143,7 +143,7 @@ extension FederationState {
 
   /// Moves the agent of `cluster` to another member, unless its own answers again.
   mutating func leaveSilentMember(of cluster: ClusterID, _ engine: inout Engine) {
-    transport.isTimingOut[cluster] = false
+    transport.silentUntil[cluster] = engine.now
     guard transport.hasSilentMember(cluster, engine) else { return }
     handleCrash(of: transport.localMembers[cluster], &engine)
     publishMissedEndpoints(of: cluster, &engine)

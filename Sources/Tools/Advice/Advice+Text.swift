@@ -57,7 +57,10 @@ extension Advice {
 
   private var introduction: String {
     let count = trials.count { !$0.remedy.removesFault }
-    let tried = "\(counted(count, "change").capitalizedFirst) \(count == 1 ? "was" : "were") tried."
+    let tried =
+      count == 0
+      ? "This system has no setting to try."
+      : "\(counted(count, "change").capitalizedFirst) \(count == 1 ? "was" : "were") tried."
     func goal(_ rows: [ScoreRow], _ word: String) -> String {
       baseline.harms.isEmpty
         ? "the latency" : rows.map { "the \($0.subject)" }.joined(separator: " \(word) ")

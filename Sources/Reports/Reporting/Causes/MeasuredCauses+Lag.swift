@@ -27,6 +27,13 @@ extension MeasuredCauses {
     let rival = found.parts.indices.filter { found.parts[$0].cause != transit }
       .max { found.parts[$0].amount < found.parts[$1].amount }
     if !row.isNormal, let rival, found.parts[rival].amount * 4 >= found.total { found.main = rival }
+    // A change that is never copied has the longest lag, however few such changes there are.
+    if row == .lagLongest, card.isUnended(row),
+      let dropped = card[.changesNotCopied].flatMap(uncopiedChanges)
+    {
+      let cause = dropped.parts[dropped.main].cause
+      found.main = found.parts.firstIndex { $0.cause == cause } ?? found.main
+    }
     return found
   }
 

@@ -33,12 +33,9 @@ extension ScenarioSchema {
       Key.manual(
         "strategy", .choice(["none"] + FederationStrategy.allCases.map(\.rawValue)),
         fallback: fromPreset,
-        "The replication strategy. With `peerWatch`, every cluster watches every other cluster. "
-          + "With `broker`, one cluster relays all changes. With `snapshotDiff`, clusters fetch "
-          + "full lists from each other. With `gossip`, they forward changes to random peers. "
-          + "`naiveMirror` behaves like etcdctl make-mirror. With `hubPull` and `hubPush`, a hub "
-          + "owns all objects, which agents in the member clusters pull or the hub pushes. `none` "
-          + "turns replication off."
+        "The replication strategy. "
+          + FederationStrategy.allCases.map(\.summary).joined(separator: " ")
+          + " `none` turns replication off."
       )
       .tuned(
         "peerWatch", for: .lag, as: "clusters that watch each other directly",
@@ -372,5 +369,20 @@ extension ResolvedPlan {
       values += ["listEvery": .null]
     }
     return values
+  }
+}
+
+extension FederationStrategy {
+  /// The sentence on this strategy in the reference of keys.
+  fileprivate var summary: String {
+    switch self {
+    case .peerWatch: "With `peerWatch`, every cluster watches every other cluster."
+    case .broker: "With `broker`, one cluster relays all changes."
+    case .snapshotDiff: "With `snapshotDiff`, clusters fetch full lists from each other."
+    case .gossip: "With `gossip`, they forward changes to random peers."
+    case .naiveMirror: "`naiveMirror` behaves like etcdctl make-mirror."
+    case .hubPull: "With `hubPull`, a hub owns all objects, which agents in its members pull."
+    case .hubPush: "With `hubPush`, that hub pushes them."
+    }
   }
 }

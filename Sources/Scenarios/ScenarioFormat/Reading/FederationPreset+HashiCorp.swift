@@ -22,6 +22,7 @@ extension FederationPreset {
   }
 
   func configureHashiCorp(_ plan: inout FederationPlan) {
+    plan.system.hasPortConflicts = false
     if self == .consulWAN || self == .nomad {
       // The other datacenters or regions replicate the first, which is the primary.
       (plan.strategy, plan.hub, plan.staleEndpoints) = (.snapshotDiff, 0, .withdraw)

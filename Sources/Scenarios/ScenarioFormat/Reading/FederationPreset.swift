@@ -158,6 +158,7 @@ package enum FederationPreset: String, CaseIterable {
 
   private func configureMesh(_ plan: inout FederationPlan) {
     plan.strategy = self == .lighthouse ? .broker : .peerWatch
+    plan.system.hasPortConflicts = self == .lighthouse
     plan.watches.actAsInformers()
     switch self {
     case .lighthouse:
@@ -170,7 +171,7 @@ package enum FederationPreset: String, CaseIterable {
       plan.watches.actAsClusterMesh()
       plan.watches.pageSize = 256
       plan.system.exportsPods = true
-      (plan.system.hasPortConflicts, plan.system.electsLeader) = (false, false)
+      plan.system.electsLeader = false
       // The chart's etcd.qps for clustermesh-apiserver.
       plan.controllers.exports = RateLimit(perSecond: 20, burst: 20)
       // The etcd client's keepalive is 15 s, with a timeout of 25 s (pkg/kvstore/etcd.go).

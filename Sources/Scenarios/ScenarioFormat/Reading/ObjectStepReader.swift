@@ -145,7 +145,7 @@ struct ObjectStepReader {
       .unlikeRealSystem, difference, at: put.view.caret("object"),
       help: federation.strategy.has(.makeMirror)
         ? "to copy it here too, add \(rule) to \"federation\""
-        : "this run copies it anyway; for a generic agent, replace \"preset\" with "
+        : "for a generic agent that copies it, replace \"preset\" with "
           + "\"strategy\": \(quoted(federation.strategy.rawValue))")
   }
 

@@ -84,7 +84,8 @@ struct LagDiagnosis: Sendable {
     let isHubFull = link.origin == setup.authority && engine.groups[link.origin].isOutOfSpace
     if isHubFull { return .quota }
     for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
-    for (from, to) in hops(of: link) where transport.isTimingOut[from] || transport.isTimingOut[to]
+    if !transport.silentUntil.isEmpty,
+      hops(of: link).flatMap({ [$0, $1] }).contains(where: { isSilent($0, transport) })
     {
       return .silentMember
     }
@@ -107,6 +108,14 @@ struct LagDiagnosis: Sendable {
     }
   }
 
+  /// Returns whether the agent of `cluster` waits for an etcd member that does not answer, or the
+  /// hub for a call that such a member has taken.
+  private func isSilent(_ cluster: ClusterID, _ transport: FederationTransport) -> Bool {
+    guard let end = transport.silentUntil[cluster] else { return false }
+    return end == .distantFuture
+      || transport.agents[setup.center].awaitsCall(to: cluster, sentBefore: end)
+  }
+
   func isDown(
     _ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
@@ -115,10 +124,12 @@ struct LagDiagnosis: Sendable {
 
   /// Returns what delays the hub's controllers; nil if nothing does.
   func hubLagCause(_ transport: FederationTransport) -> LagCause? {
-    switch transport.agents[setup.center].hubBlocker {
+    if transport.isTimingOut(setup.center) { return .silentMember }
+    return switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
-    case .workers: .workers
+    case .workers:
+      transport.silentUntil.keys.contains { isSilent($0, transport) } ? .silentMember : .workers
     case .listing: .hubStart
     case .retryBackoff: .retryBackoff
     default: nil

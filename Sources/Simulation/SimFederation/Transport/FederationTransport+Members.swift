@@ -25,10 +25,14 @@ extension FederationTransport {
   /// Starts the timeout of the agent's member if that does not answer, although another would.
   @inline(never) mutating func timeOutMemberIfSilent(of cluster: ClusterID, _ engine: inout Engine)
   {
-    guard !isTimingOut[cluster], hasSilentMember(cluster, engine) else { return }
-    isTimingOut[cluster] = true
+    guard !isTimingOut(cluster), hasSilentMember(cluster, engine) else { return }
+    silentUntil[cluster] = .distantFuture
     let deadline = engine.now + engine.groups[cluster].plan.requestTimeout
     engine.schedule(.memberTimeout(cluster), at: deadline, in: cluster)
+  }
+
+  func isTimingOut(_ cluster: ClusterID) -> Bool {
+    !silentUntil.isEmpty && silentUntil[cluster] == .distantFuture
   }
 
   func hasSilentMember(_ cluster: ClusterID, _ engine: Engine) -> Bool {

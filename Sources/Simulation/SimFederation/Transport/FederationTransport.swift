@@ -33,8 +33,9 @@ public struct FederationTransport: Sendable {
   public private(set) var agents: IndexedTable<ClusterID, FederationAgent>
   /// The etcd member whose store each agent reads and writes.
   public internal(set) var localMembers: IndexedTable<ClusterID, MemberIndex>
-  /// Whether each agent waits for the timeout of a member that does not answer.
-  var isTimingOut: IndexedTable<ClusterID, Bool>
+  /// The time until which an agent has last waited for a member that did not answer, which is the
+  /// distant future while it does. No result depends on the order of the entries.
+  var silentUntil: [ClusterID: SimTime] = [:]
   /// The time at which each agent last started.
   private(set) var startedAt: IndexedTable<ClusterID, SimTime>
   /// The time at which each cluster last came back as a whole. Its pods outlive its agent.
@@ -77,7 +78,6 @@ public struct FederationTransport: Sendable {
     var setupOfFull = setup
     setupOfFull.watches.costs.writeTime = .zero
     localMembers = IndexedTable(homes)
-    isTimingOut = IndexedTable(repeating: false, count: count)
     agents = IndexedTable(
       sites.indices.map { FederationAgent($0, full.contains($0) ? setupOfFull : setup, seed: seed) }
     )

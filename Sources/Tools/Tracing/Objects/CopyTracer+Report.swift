@@ -156,9 +156,8 @@ extension CopyTracer {
       return steps + [defeat.isConflict ? step.asAwaited.asHarm : step.asAwaited]
     }
     let noun = route.successor ?? (write?.isDeletion == true ? "deletion" : "copy")
-    return steps + [
-      .init(.copy, "\(noun) is committed", here, since: start, at: copy.committed).asAwaited
-    ]
+    let text = "\(noun) is \(route.wasDeferred ? "served" : "committed")"
+    return steps + [.init(.copy, text, here, since: start, at: copy.committed).asAwaited]
   }
 
   /// Returns the waits that take a twentieth of the lag, and that more than one sample has found.
@@ -172,10 +171,15 @@ extension CopyTracer {
 
   /// Returns the sentence on what has held up the copy for `cluster`; nil if nothing has.
   func delay(to cluster: ClusterID, _ story: SystemStory) -> String? {
-    let waits = notableWaits(of: routes[cluster.number]).map {
+    let route = routes[cluster.number]
+    if route.copy == nil, route.isExpected, notableWaits(of: route).last?.cause == .skipped {
+      let cause = story.account.words(for: .skipped).detailed
+      return "It is never copied to \(story.plan.shortName(of: cluster)), because of \(cause)."
+    }
+    let waits = notableWaits(of: route).map {
       "\($0.total.plainText) by \(story.account.words(for: $0.cause).detailed)"
     }
-    guard !waits.isEmpty, routes[cluster.number].isExpected else { return nil }
+    guard !waits.isEmpty, route.isExpected else { return nil }
     return
       "The copy for \(story.plan.shortName(of: cluster)) is held up "
       + waits.joined(separator: ", and ") + "."

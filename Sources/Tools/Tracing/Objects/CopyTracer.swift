@@ -30,6 +30,8 @@ final class CopyTracer {
     var successor: String?
     /// Why the cluster does not show the version that it has got; nil if it does.
     var defeat: VersionBook.Defeat?
+    /// Whether the cluster's conflict rule has held the version back after its commit.
+    var wasDeferred: Bool = false
     var waits: SampledWaits<LagCause> = SampledWaits()
     /// The latest of each kind of event of the cluster's watch on the way.
     var watchEvents: [(text: String, time: SimTime)] = []
@@ -129,6 +131,7 @@ final class CopyTracer {
         routes[cluster.number].successor = own?.text
       }
     case .deferred where number == version && routes[cluster.number].copy == nil:
+      routes[cluster.number].wasDeferred = true
       routes[cluster.number].watchEvents.append(("stored, but held back", now))
     case .converged: hasConverged = now > dueAt
     default: break
