@@ -21,6 +21,27 @@ final class ObjectStepTests: XCTestCase {
 
   private let put: String = "at: 10s, do: put, object: flags, value: blue, from: us-east-1"
 
+  func testAnObjectThatTheRealSystemTreatsDifferentlyGetsAWarning() {
+    let table: [(preset: String, kind: String, isWarned: Bool)] = [
+      ("istio", "ConfigMap", true), ("istio", "Service", false), ("linkerd", "ConfigMap", true),
+      ("karmada-pull", "ConfigMap", false), ("make-mirror", "Secret", true),
+      ("make-mirror", "ConfigMap", false),
+    ]
+    for (preset, kind, isWarned) in table {
+      let start = """
+        duration: 60s
+        regions: [us-east-1, eu-west-1]
+        groups: [{ name: local, perRegion: 3 }]
+        federation: { preset: \(preset) }
+
+        """
+      let step = "steps: [{ at: 9s, do: put, object: \(kind)/x, from: us-east-1 }]"
+      let load = "load: [{ from: us-east-1, resource: \(kind), arrivals: { fixed: 1/s } }]"
+      XCTAssertEqual(codes(read(start + step, name: "a.yaml")).contains("W218"), isWarned, preset)
+      XCTAssertFalse(codes(read(start + load, name: "a.yaml")).contains("W218"), preset)
+    }
+  }
+
   func testEachMistakeIsReportedAtItsStepWithARemedy() throws {
     let table: [(step: String, code: String, help: String)] = [
       ("do: get, object: flgas, from: eu-west-1", "E123", "did you mean \"flags\"?"),

@@ -51,6 +51,17 @@ final class StaleDiscoveryTests: XCTestCase {
     }
   }
 
+  func testKarmadaListsPodsWhereasLinkerdHasAGateway() throws {
+    try LongRun.require()
+    let hub = "kubernetes:\n  - { name: hub, controlPlane: us-west-2, nodes: 3, podsPerNode: 0 }"
+    let text = rollout(withoutAgentOf: "two", in: "us-east-2").replacing("kubernetes:", with: hub)
+    for (preset, listsPods) in [("karmada-pull", true), ("linkerd", false)] {
+      let outcome = try simulate(yaml: text, ["federation.preset=\(preset)", "duration=80s"])
+      let caller = outcome.runs[0].services[0].strips.first { $0.place == "one" }
+      XCTAssertEqual(caller?.periods.last?.condition, listsPods ? .podsGone : .current, preset)
+    }
+  }
+
   func testUndiscoveredPodsRelieveNoOverload() throws {
     try LongRun.require()
     let text = rollout(withoutAgentOf: "two", in: "us-east-2")

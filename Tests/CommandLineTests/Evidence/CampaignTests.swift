@@ -1,3 +1,4 @@
+import FedsimFederation
 import FedsimFederationSubject
 import FedsimTestSupport
 import XCTest
@@ -11,6 +12,17 @@ final class CampaignTests: XCTestCase {
   func testEveryFederationDesignPassesAHundredTrials() throws {
     for design in FederationDesign.allCases {
       try checkCampaign(of: 100, options: "--federation \(design.rawValue)")
+    }
+  }
+
+  func testEveryStrategyThatPromisesConvergenceHasADesign() {
+    for strategy in FederationStrategy.allCases {
+      let promisesConvergence =
+        switch strategy {
+        case .peerWatch, .broker, .hubPull, .hubPush, .snapshotDiff, .gossip: true
+        case .naiveMirror: false
+        }
+      XCTAssertEqual(FederationDesign(rawValue: strategy.rawValue) != nil, promisesConvergence)
     }
   }
 

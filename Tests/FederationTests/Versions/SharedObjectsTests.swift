@@ -17,13 +17,13 @@ final class SharedObjectsTests: XCTestCase {
   func testOnlyUpdatesThatCrossAreLost() {
     var objects = shared(.lastWriter)
     objects.update(0, at: a, identity: 1, now: time(1))
-    objects.arrive(0, identity: 1, from: a, at: b, now: time(2))
+    objects.deliver(0, identity: 1, from: a, at: b, now: time(2))
     objects.update(0, at: b, identity: 2, now: time(3))
     XCTAssertEqual(lost(objects), [0, 0], "one after the other")
     objects.update(0, at: a, identity: 3, now: time(4))
     XCTAssertEqual(lost(objects), [0, 1], "the later wins")
-    objects.arrive(0, identity: 2, from: b, at: a, now: time(5))
-    objects.arrive(0, identity: 3, from: a, at: b, now: time(5))
+    objects.deliver(0, identity: 2, from: b, at: a, now: time(5))
+    objects.deliver(0, identity: 3, from: a, at: b, now: time(5))
     objects.update(0, at: b, identity: 4, now: time(6))
     XCTAssertEqual(lost(objects), [0, 1])
     XCTAssertEqual(objects.counts.map(\.accepted), [2, 2])
@@ -33,14 +33,14 @@ final class SharedObjectsTests: XCTestCase {
     objects.expectDeletion(1)
     objects.update(0, at: a, identity: 1, now: time(1))
     objects.update(0, at: b, identity: 2, now: time(2))
-    objects.arrive(0, identity: 1, from: a, at: b, now: time(3))
-    objects.arrive(0, identity: 2, from: b, at: a, now: time(3))
+    objects.deliver(0, identity: 1, from: a, at: b, now: time(3))
+    objects.deliver(0, identity: 2, from: b, at: a, now: time(3))
     XCTAssertEqual(lost(objects), [0, 1], "the update came later, and the object is gone")
     objects.update(0, at: b, identity: 3, now: time(4))
     objects.update(0, at: a, identity: 4, now: time(9))
     XCTAssertEqual(lost(objects), [1, 1], "two were created; the older shows")
-    objects.arrive(0, identity: 3, from: b, at: a, now: time(10))
-    objects.arrive(0, identity: 4, from: a, at: b, now: time(10))
+    objects.deliver(0, identity: 3, from: b, at: a, now: time(10))
+    objects.deliver(0, identity: 4, from: a, at: b, now: time(10))
     XCTAssertEqual(lost(objects), [1, 1])
     XCTAssertEqual(objects.counts.map(\.accepted), [2, 2])
     XCTAssertEqual(objects.unlawfulMerges, 0)
@@ -60,8 +60,8 @@ final class SharedObjectsTests: XCTestCase {
       var objects = shared(policy)
       objects.update(0, at: b, identity: 1, now: time(1))
       objects.update(0, at: a, identity: 2, now: time(2))
-      objects.arrive(0, identity: 1, from: b, at: a, now: time(3))
-      objects.arrive(0, identity: 2, from: a, at: b, now: time(3))
+      objects.deliver(0, identity: 1, from: b, at: a, now: time(3))
+      objects.deliver(0, identity: 2, from: a, at: b, now: time(3))
       XCTAssertEqual(lost(objects), [0, 0], "\(policy)")
       XCTAssertEqual(objects.counts.map(\.conflicts), conflicts, "\(policy)")
     }
@@ -69,7 +69,7 @@ final class SharedObjectsTests: XCTestCase {
     var objects = shared(.fieldMerge)
     objects.update(0, at: b, identity: 0 << 8, now: time(1))
     objects.update(0, at: a, identity: 1 << 8, now: time(2))
-    objects.arrive(0, identity: 0, from: b, at: a, now: time(3))
+    objects.deliver(0, identity: 0, from: b, at: a, now: time(3))
     XCTAssertEqual(objects.counts.map(\.conflicts), [0, 0])
 
     // What was counted and forgotten on the way is what one count in the end gives.
@@ -82,12 +82,22 @@ final class SharedObjectsTests: XCTestCase {
         parts.update(0, at: ClusterID(i), identity: id + UInt64(i), now: time(start + Int64(i)))
         whole.update(round, at: ClusterID(i), identity: id + UInt64(i), now: time(start + Int64(i)))
       }
-      parts.arrive(0, identity: id, from: a, at: b, now: time(start + 5))
-      parts.arrive(0, identity: id + 1, from: b, at: a, now: time(start + 5))
+      parts.deliver(0, identity: id, from: a, at: b, now: time(start + 5))
+      parts.deliver(0, identity: id + 1, from: b, at: a, now: time(start + 5))
       expected += 1
     }
     XCTAssertEqual(lost(parts).reduce(0, +), expected)
     XCTAssertEqual(lost(whole), lost(parts))
     XCTAssertEqual(parts.counts.map(\.accepted), [200, 200])
+  }
+}
+
+extension SharedObjects {
+  /// Lets `reader` store an update, and accept it if its clock allows that.
+  fileprivate mutating func deliver(
+    _ number: Int, identity: UInt64, from writer: ClusterID, at reader: ClusterID, now: SimTime
+  ) {
+    _ = arrive(number, identity: identity, from: writer, at: reader)
+    _ = acceptUpdates(of: number, in: reader, now: now)
   }
 }
