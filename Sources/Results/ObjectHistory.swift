@@ -1,6 +1,10 @@
-/// What a step does with a named object.
+/// What a step does with a named object or a service.
 public enum ObjectAction: String, CaseIterable, Sendable {
   case put, get, delete
+  case export, withdraw, resolve
+
+  public var isRead: Bool { self == .get || self == .resolve }
+  public var isOfService: Bool { self == .export || self == .withdraw || self == .resolve }
 }
 
 /// What the stores held of one named object during a run, and what its steps' requests met. The
@@ -31,6 +35,8 @@ public struct ObjectHistory: Equatable, Sendable {
     case gone, podsGone
     /// A listed cluster has ready pods that are not listed.
     case podsUnknown
+    /// A cluster that exports the service is not listed. Only services that steps name have it.
+    case missing
   }
 
   /// The time from one change of a place until the next.
@@ -69,7 +75,7 @@ public struct ObjectHistory: Equatable, Sendable {
     public var action: ObjectAction
     /// The region or cluster that the step names.
     public var origin: String
-    /// The value that a put writes or a get has returned; otherwise nil, as for an absent object.
+    /// The value that a put writes or a read has returned; otherwise nil, as for an absent object.
     public var value: String?
     /// The place to which it was sent, and the condition that it met there.
     public var place: String = ""
@@ -126,8 +132,13 @@ extension ObjectHistory.Strip {
 }
 
 extension SeedResult {
+  /// The histories of the objects and services that steps name.
+  public var historiesOfSteps: [ObjectHistory] {
+    objects + services.filter { !$0.requests.isEmpty }
+  }
+
   /// Returns the request of the step with the index `step`; nil if that step makes none.
   public func request(ofStep step: Int) -> ObjectHistory.Request? {
-    objects.lazy.flatMap(\.requests).first { $0.step == step }
+    historiesOfSteps.lazy.flatMap(\.requests).first { $0.step == step }
   }
 }

@@ -17,6 +17,13 @@ extension ServiceDirectory {
       + publish(service, from: cluster, readyEndpoints: readyEndpoints, counter: counter)
   }
 
+  /// Returns the keys of all objects with which `cluster` exports `service`, beginning with that of
+  /// the ServiceExport. Empty if it does not back the service.
+  public func keys(of service: ServiceID, in cluster: ClusterID) -> [KeyID] {
+    guard let backing = backing(of: service, in: cluster) else { return [] }
+    return [backing.export, backing.service, backing.ingress].compactMap(\.self) + backing.slices
+  }
+
   /// Returns the mutations that the endpoint controller of `cluster` writes when that many
   /// endpoints are ready, as version `counter` of every slice. More than the capacity are cut off.
   public func publish(

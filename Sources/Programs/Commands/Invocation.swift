@@ -97,6 +97,11 @@ package struct Invocation: Sendable {
     let context = CommandContext(
       terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
       words: words, evidence: evidence)
+    if let path = options.output, [".html", ".htm"].contains(where: path.lowercased().hasSuffix),
+      !arguments.isGiven(GlobalOptions.format.spec), type.formats.contains(.html)
+    {
+      context.warn("'\(path)' gets plain text; for a web page, add --format html")
+    }
     do throws(CommandFailure) {
       if let folder { return try folder.perform(command, in: context) }
       return try command.run(in: context)

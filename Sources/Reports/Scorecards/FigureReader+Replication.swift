@@ -27,6 +27,9 @@ extension FigureReader {
   func readReplication(_ periods: [FigureReader], into card: inout Scorecard) {
     readLongestLag(periods, into: &card)
     card[.drift] = longest(.drift)
+    if outcome.hasData(.resolveEmpty) {
+      card[.emptyLookups] = longest(.resolveMissed) ?? computed(.resolveMissed) { _ in 0 }
+    }
     guard region == nil else { return }
     // Results before 0.8 do not say whether the source still has a change that was not copied.
     card[.lostWrites] = total(.lostWrites) ?? total(.changesDestroyed) ?? total(.changesLost)

@@ -15,6 +15,7 @@ extension ScoreRow {
     .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun, .headroom, .lostWrites,
     .dataLossWindow, .lostUpdates, .lagLongest, .lagAmongOthers, .drift, .clusterFaultDowntime,
     .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered, .changesNotCopied,
+    .emptyLookups,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -160,6 +161,13 @@ extension ScoreRow {
   ) {
     let region = $0.figure.filter[.to]?.split(separator: ":").last ?? "another cluster"
     return "\($0.counted("change is", "changes are")) not copied to \(region)"
+  }
+  package static let emptyLookups: ScoreRow = ScoreRow(
+    "emptyLookups", .count, "empty lookups after an export", "number of empty lookups",
+    harm: .aboveZero, traits: [.shownIfHarmed]
+  ) {
+    let verb = $0.figure.value == 1 ? "finds" : "find"
+    return "\($0.counted("lookup", "lookups"))\($0.origin) \(verb) no endpoint"
   }
   package static let dataLossWindow: ScoreRow = ScoreRow(
     "dataLossWindow", .nanoseconds, "data loss window (RPO)", "data loss window",

@@ -51,7 +51,7 @@ extension ObjectHistory.Request: ResultFileObject {
       .stored("step", \.step, JSONCodec<Int>.unsigned.described("The index of the step, from 0.")),
       .stored("do", \.action, .enumeration("action")),
       .stored("from", \.origin, .string),
-      .stored("value", \.value, text.described("What a put writes or a get has returned.")),
+      .stored("value", \.value, text.described("What a put writes or a read has returned.")),
       .stored("place", \.place, .string),
       .stored("condition", \.condition, .enumeration("condition")),
       .stored("sentNs", \.sent, .nullable(.amount)),

@@ -84,7 +84,19 @@ struct StrictReader {
       if latency.isContinuousWork { work.inFlight = work.inFlight.removingLargest(count) }
       samples[labels] = work
     }
+    for (labels, work) in samples where latency == .resolveLatency {
+      let count = min(emptyLookups(labels), work.finished.count)
+      guard count > 0 else { continue }
+      samples[labels]?.finished = work.finished.removingLargest(count)
+      samples[labels]?.unanswered += count
+    }
     return samples.keys.sorted().map { ($0, samples[$0] ?? WorkSamples()) }
+  }
+
+  /// Returns how many lookups of the clients with `labels` have found nothing, which is no success.
+  private func emptyLookups(_ labels: Labels) -> Int64 {
+    let clients = labels.keeping([.region, .load])
+    return run.scalar(.resolveEmpty, filter: clients, window: subject.window)?.value ?? 0
   }
 
   /// Returns the records of `companion` that belong to `latency`, with the labels of that latency.
@@ -182,7 +194,9 @@ struct StrictReader {
       samples(of: latency).map { (labels: $0.adding(.operation, kind.rawValue), work: $1) }
     }
     let names = Self.divisions(of: all.map(\.labels)).last ?? []
-    guard names.contains(.load) || names.contains(.operation) else { return [] }
+    guard names.contains(.load) || names.contains(.operation) || emptyLookups(.none) > 0 else {
+      return []
+    }
     return all.compactMap { labels, work in
       let (answered, failed) = (Int128(work.finished.count), Int128(work.unanswered))
       guard answered + failed > 0 else { return nil }

@@ -119,6 +119,10 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case etcdBackoff
   /// Every cluster that has endpoints exports another port than the oldest export (KEP-1645).
   case portConflict
+  /// The federation does not copy the service's exports to the callers' cluster.
+  case notShared
+  /// Lookups ask for the endpoints of one cluster, which exports none.
+  case emptyCluster
 
   /// Whether the callers' cluster has an outdated view of the service's endpoints.
   package var isStaleDiscovery: Bool {

@@ -5,7 +5,8 @@ extension Metric {
     .keepAliveLatency, .watchDelay, .watchCommitDelay, .watchRelistTime, .operationsOffered,
     .operationsSucceeded, .operationsFailed, .operationsPending, .errors, .conflicts, .okRatio,
     .okRate, .writeRate, .outage, .unserved, .downtimeStage, .absent, .unavailable, .resolveWrong,
-    .resolveWrongFor, .resolveLocalRatio, .callsToDead, .callsToDeadFor, .leasesGranted,
+    .resolveWrongFor, .resolveEmpty, .resolveMissed,
+    .resolveLocalRatio, .callsToDead, .callsToDeadFor, .leasesGranted,
     .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leasesPending,
     .watchEventsPending, .watchEvents, .watchRelists, .watchResumes, .watchProgress,
   ]
@@ -169,6 +170,16 @@ extension Metric {
     row: Row(rank: 300, title: "stale lookups last for"),
     meaning: "Longest time that an endpoint had already been dead when a service lookup returned "
       + "it.")
+  public static let resolveEmpty: Metric = Metric(
+    .scalar, "client.resolve.empty", "empty lookups", .count, .lower, [.load, .region],
+    needs: [.lookups], hasWindows: true, row: Row(rank: 305),
+    meaning: "Number of service lookups that returned no endpoint. They count as successes, except "
+      + "under strictLimits.")
+  public static let resolveMissed: Metric = Metric(
+    .scalar, "client.resolve.emptyAfterExport", "empty lookups after an export", .count, .lower,
+    [.region, .service, .kind], needs: [.lookups],
+    meaning: "Number of lookups that returned no endpoint of a service that had been exported. The "
+      + "label kind gives the cause.")
   public static let resolveLocalRatio = Metric(
     .scalar, "client.resolve.localRatio", "lookups with local endpoint", .ratio, .higher, [.region],
     aliases: ["localRatio"], needs: [.lookups], aggregation: .mean(weight: .resolveLatency),

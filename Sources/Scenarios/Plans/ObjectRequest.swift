@@ -27,7 +27,7 @@ public struct NamedObject: Hashable, Sendable {
   public var text: String { kind == .configMap ? name : "\(kind.rawValue)/\(name)" }
 }
 
-/// The single request of a step `put`, `get` or `delete`.
+/// The single request of a step that names an object or a service.
 public struct ObjectRequest: Equatable, Sendable {
   public var action: ObjectAction
   public var object: NamedObject
@@ -40,14 +40,21 @@ public struct ObjectRequest: Equatable, Sendable {
   public var value: String?
   /// The time for which the client waits; nil for that of a load.
   public var timeout: SimDuration?
+  /// The index of the service that an export, a withdrawal or a lookup names; nil for an object.
+  public var service: Int?
+  /// The number of ready endpoints that an export publishes.
+  public var endpoints: Int = 0
 
   public init(action: ObjectAction, object: NamedObject, origin: String, region: Int, group: Int) {
     (self.action, self.object, self.origin) = (action, object, origin)
     (self.region, self.group) = (region, group)
   }
 
+  /// The name of the object or the service in reports.
+  public var subject: String { service == nil ? object.text : object.name }
+
   /// The request in words, such as "get flags from eu-west-1".
-  public var text: String { "\(action.rawValue) \(object.text) from \(origin)" }
+  public var text: String { "\(action.rawValue) \(subject) from \(origin)" }
 
   /// The client that sends the request, as a load that begins no operations of its own.
   public var client: LoadPlan {
@@ -68,7 +75,8 @@ extension Plan {
   /// The objects that steps name, in the order of their first steps.
   public var namedObjects: [NamedObject] {
     var objects: [NamedObject] = []
-    for case let request? in steps.map(\.request) where !objects.contains(request.object) {
+    for case let request? in steps.map(\.request)
+    where request.service == nil && !objects.contains(request.object) {
       objects.append(request.object)
     }
     return objects

@@ -121,6 +121,8 @@ public struct LinkPlan: Equatable, Sendable {
   public var oneWay: SimDuration
   /// Multipliers of the delay in parts per million; a single point of 1,000,000 is no jitter.
   public var jitter: DistributionPlan
+  /// The most by which a delay differs from the median, uniformly; only with a constant `jitter`.
+  public var spread: SimDuration = .zero
   /// Packets lost, in parts per million.
   public var lossPartsPerMillion: Int64
   /// True (TCP-like): a lost packet is delivered after a retransmission timeout, and order is kept.

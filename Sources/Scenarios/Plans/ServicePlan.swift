@@ -37,6 +37,8 @@ public struct ServicePlan: Equatable, Sendable {
   public var isExported: Bool = true
   /// Whether it stands for a Deployment that a step creates at a hub, which nobody calls.
   public var isCreatedByStep: Bool = false
+  /// Whether a step exports, withdraws or resolves it.
+  public var isNamedBySteps: Bool = false
   /// The highest number of replicas that a step gives it; 0 if no step does.
   public var mostReplicas: Int = 0
 
@@ -127,9 +129,11 @@ public struct ServicePlan: Equatable, Sendable {
     public init() {}
   }
 
+  public func backend(in group: Int) -> Backend? { backends.first { $0.group == group } }
+
   /// Returns whether its pods in the Kubernetes cluster `group` may run in `region`.
   public func mayRun(in region: Int, of group: Int) -> Bool {
-    let counts = backends.first { $0.group == group }?.byRegion ?? []
+    let counts = backend(in: group)?.byRegion ?? []
     return (regions.isEmpty || regions.contains(region)) && (counts.isEmpty || counts[region] > 0)
   }
 
@@ -141,6 +145,11 @@ public struct ServicePlan: Equatable, Sendable {
     public var endpoints: Int
     /// The pods in each region of a Kubernetes cluster, by its index; empty if they run anywhere.
     public var byRegion: [Int] = []
+    /// The most endpoints that a step exports from here; nil if no step exports or withdraws any.
+    public var mostByStep: Int?
+    /// Whether the scenario declares it. Otherwise it does not exist until a step exports it.
+    public var isDeclared: Bool = true
+
     public init(group: Int, endpoints: Int) {
       self.group = group
       self.endpoints = endpoints

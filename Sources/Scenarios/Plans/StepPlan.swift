@@ -49,7 +49,7 @@ public struct StepPlan: Equatable, Sendable {
     case changePlacement(FederationPlan.Placement)
     /// A user changes a Deployment of a Kubernetes cluster, and waits for the rollout.
     case deployment(group: Int, name: String, DeploymentChange)
-    /// A client writes or reads a named object.
+    /// A client writes or reads a named object, or exports, withdraws or resolves a service.
     case request(ObjectRequest)
   }
 
@@ -149,7 +149,7 @@ public struct StepPlan: Equatable, Sendable {
     if case .deployment = kind { true } else { false }
   }
 
-  /// The request of a `put`, `get` or `delete`; nil for other steps.
+  /// The request of a step that names an object or a service; nil for other steps.
   public var request: ObjectRequest? {
     if case .request(let request) = kind { request } else { nil }
   }

@@ -83,10 +83,13 @@ private struct Reading {
       return nil
     }
     guard parsed.isReliable, var root = parsed.root else { return nil }
+    findings.syntax = syntax
+    root.expandShortForms(&findings)
     let text = texts[.overrides]?.bytes ?? []
     for range in overrideRanges {
       let override = Override.reading(range, of: text, findings: &findings)
       override?.apply(to: &root, findings: &findings)
+      root.expandShortForms(&findings)
     }
     return acceptsFormat(root) ? root : nil
   }
@@ -101,6 +104,20 @@ private struct Reading {
   }
 
   mutating func plan(_ root: JSONNode, matrixFile: Result<[UInt8], FileProblem>) -> Plan? {
+    let earlier = findings
+    let plan = build(root, matrixFile: matrixFile)
+    // Guessing is slow, and only the first errors are shown.
+    guard isWellFormed, root.members != nil, 1...5 * Findings.errorLimit ~= findings.errorCount
+    else { return plan }
+    var repair = ScenarioRepair(root, findings: earlier)
+    guard var repaired = repair.repairedScenario() else { return nil }
+    findings = repair.findings
+    repaired.expandShortForms(&findings)
+    _ = build(repaired, matrixFile: matrixFile)
+    return nil
+  }
+
+  private mutating func build(_ root: JSONNode, matrixFile: Result<[UInt8], FileProblem>) -> Plan? {
     var checker = SchemaChecker(findings: findings, demandsKeys: isWellFormed)
     checker.check(root, ScenarioSchema.root)
     findings = checker.findings

@@ -85,6 +85,7 @@ extension Network {
           oneWay: from == to ? plan.regions[from].interZone / 2 : link.oneWay,
           jitter: try QuantileTable(link.jitter), lossPartsPerMillion: link.lossPartsPerMillion,
           isReliable: link.isReliable, bytesPerSecond: link.bytesPerSecond, window: link.window))
+      links[index].spread = link.spread
     }
     self.init(links: links, withinZone: plan.regions.map { $0.intraZone / 2 }, seed: seed)
   }

@@ -93,6 +93,7 @@ extension FederationState {
     }
     guard owner == change.cluster else { return handleCopyChange(change, from: owner, &engine) }
     if engine.keys.catalogue.isSecret(change.key) { engine.markExercised(.isolation) }
+    if !discovery.exportsOfSteps.isEmpty { applyIfExportOfStep(change, &engine) }
     checker.recordHubInputChange(at: engine.now)
     replication.recordWrite(change, transport, engine)
     changes.recordWrite(in: owner, engine)

@@ -36,7 +36,8 @@ extension FederationState {
       counts.remove(at: index)
     }
     pods.members[service][cluster].faultCounts = counts
-    let fixed = plan.services[service].backends.first { $0.group == cluster.number }?.endpoints
+    let fixed = pods.staticEndpoints(of: service, in: cluster)
+    guard fixed != nil || plan.services[service].replicas != nil else { return }
     // The pods of a lost region start when it returns.
     guard fixed != nil || !engine.isRegionLost(of: cluster) else { return }
     let ready = counts.min() ?? fixed ?? pods.desiredPodCount(of: service, in: cluster)
@@ -65,8 +66,7 @@ extension FederationState {
     for service in ready.indices where directory.clusters(of: service).contains(cluster) {
       let published = directory.readyEndpoints(
         of: service, in: cluster, seenBy: engine.members[m].store)
-      let exportTime = plan.services[service].exportedAt[cluster.number] ?? .zero
-      if published != ready[service][cluster], .zero + exportTime <= engine.now {
+      if published != ready[service][cluster], isExported(service, from: cluster, engine) {
         export(service, from: cluster, &engine)
       }
     }

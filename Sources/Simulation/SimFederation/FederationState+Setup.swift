@@ -98,6 +98,7 @@ extension FederationState {
     for service in ready.indices {
       for cluster in contents.indices where plan.services[service].exportedAt[cluster.number] == nil
       {
+        if plan.services[service].backend(in: cluster.number)?.isDeclared == false { continue }
         let export = discovery.export(service, from: cluster, ready: ready[service][cluster])
         for case .put(let key, let value) in export { replicate(key, value) }
       }

@@ -24,6 +24,7 @@ public struct Observers: Sendable {
   private var calls: CallMetrics?
   private var capacity: CapacityMetrics?
   private var reads: ReadMetrics
+  private let emptyLookups: EmptyLookups
   private var leases: LeaseObserver
   private var watches: WatchObserver
   private var federation: FederationMetrics
@@ -53,6 +54,7 @@ public struct Observers: Sendable {
     clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
     outages = OutageMetrics(plan)
     calls = CallMetrics(context)
+    emptyLookups = EmptyLookups(plan)
     reads = ReadMetrics(regionCount: plan.regions.count)
     leases = LeaseObserver(context)
     watches = WatchObserver(context)
@@ -97,6 +99,10 @@ public struct Observers: Sendable {
     case .resolved(let region, let isLocal, let deadFor):
       reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor, at: now)
       if deadFor != nil { federation.record(.wrongAnswer, at: now) }
+    case .foundNothing(let load, let due, let service, let cause):
+      emptyLookups.record(
+        of: context.loads[load].plan, due: due, service: service, cause: cause, context.engine.plan,
+        into: &records)
     case .callsEnded(let ended):
       calls?.record(ended, at: now)
       probe?.calls += ended
@@ -105,7 +111,9 @@ public struct Observers: Sendable {
     case .capacityChanged(let sample):
       capacity = capacity.take() ?? CapacityMetrics(sample, context.engine)
       capacity?.record(sample, context.engine)
-    case .namedObjects(let observation): objects?.consume(observation, context)
+    case .namedObjects(let observation):
+      objects?.consume(observation, context)
+      discovery?.consume(observation, context)
     case .lease(let observation): leases.consume(observation, context.engine, into: &records)
     case .watch(let watcher, let observation):
       watches.consume(observation, of: watcher, context, &clients, into: &records)
@@ -310,6 +318,7 @@ public struct Observers: Sendable {
     }
     addTraffic(at: end, context.engine)
     outages?.addMetrics(plan, clients, to: &records)
+    emptyLookups.addMetrics(plan, to: &records)
     reads.addMetrics(plan, at: end, to: &records)
     queues.addMetrics(plan, to: &records)
     federation.addMetrics(until: end, context, to: &records)
@@ -330,7 +339,7 @@ public struct Observers: Sendable {
     result.downtimes = records.downtimes
     result.cutShort = records.cutShortMetrics()
     result.objects = objects?.histories(until: end, context) ?? []
-    result.services = discovery?.histories(plan) ?? []
+    result.services = discovery?.histories(plan, requests: objects?.serviceRequests ?? []) ?? []
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
     clients.addMetricsOfParts(to: &records)

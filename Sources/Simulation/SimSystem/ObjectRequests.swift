@@ -9,8 +9,8 @@ import FedsimSimEngine
 import FedsimSimFederation
 import FedsimSimKernel
 
-/// The clients of the steps `put`, `get` and `delete`. Each step is one ordinary operation, which
-/// is never repeated. This kind also tells the observers when the stores may have changed.
+/// The clients of the steps that name an object or a service. Each step is at most one ordinary
+/// operation, which is never repeated. This kind also tells the observers when stores have changed.
 struct ObjectRequests: ClientKind {
   /// This kind has no timers of its own.
   enum Event: EventPayload {
@@ -43,16 +43,19 @@ struct ObjectRequests: ClientKind {
   private mutating func send(_ step: Int, token: UInt32, _ context: inout ClientContext) {
     let plan = context.engine.plan
     guard let request = plan.steps[step].request,
-      let load = plan.loads.firstIndex(of: request.client).map(LoadIndex.init),
-      let object = context.engine.keys.namedKey(request.object)
-    else { preconditionFailure("a step's request has no client or no object") }
-    let kind: LoadPlan.Operation =
-      switch request.action {
-      case .put: .put
-      case .get: .linearizableGet
-      case .delete: .delete
-      }
-    let key = context.engine.keys.key(object, writtenIn: ClusterID(request.group))
+      let load = plan.loads.firstIndex(of: request.client).map(LoadIndex.init)
+    else { preconditionFailure("a step's request has no client") }
+    let kind: LoadPlan.Operation
+    switch request.action {
+    case .put, .export: kind = .put
+    case .get: kind = .linearizableGet
+    case .delete, .withdraw: kind = .delete
+    case .resolve:
+      // A cluster's nodes have its endpoints, so a lookup sends nothing to etcd.
+      context.emit(.namedObjects(.resolved(step: step)))
+      return end(with: .step(step, token: token), &context)
+    }
+    guard let key = key(of: request, context) else { preconditionFailure("a step has no object") }
     let value = Value(
       identity: StepVersion.identity(ofStep: step),
       sizeInBytes: request.object.kind.defaultPayloadBytes)
@@ -60,6 +63,14 @@ struct ObjectRequests: ClientKind {
     endings[operation] = .step(step, token: token)
     context.send(operation, to: member(for: load, context))
     context.emit(.namedObjects(.requestSent(step: step, operation)))
+  }
+
+  private func key(of request: ObjectRequest, _ context: ClientContext) -> KeyID? {
+    let (cluster, keys) = (ClusterID(request.group), context.engine.keys)
+    guard let service = request.service else {
+      return keys.namedKey(request.object).map { keys.key($0, writtenIn: cluster) }
+    }
+    return context.federation?.directory.keys(of: ServiceID(service), in: cluster).first
   }
 
   /// Returns the nearest voter that accepts a connection, as a new client would find it, or the
@@ -74,9 +85,17 @@ struct ObjectRequests: ClientKind {
   mutating func intercept(
     _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
   ) -> Bool {
+    guard case .admitted(let member) = stage else { return false }
+    let step = StepVersion.step(of: context.operations[id].value.identity)
+    if let request = context.engine.plan.steps[step].request, let service = request.service,
+      let mutations = context.federation?.transaction(for: request, of: ServiceID(service))
+    {
+      context.propose(.mutations(mutations), for: id, at: member)
+      return true
+    }
     // Where all clusters write, a deletion is a version that defeats concurrent ones. Deleting an
     // object that the cluster does not show must not do that, so it changes nothing, as in etcd.
-    guard case .admitted(let member) = stage, context.operations[id].kind == .delete,
+    guard context.operations[id].kind == .delete,
       let object = context.engine.keys.sharedObjectNumber(of: context.operations[id].key),
       context.federation?.shared?.visibleUpdates(of: object, in: context.engine.cluster(of: member))
         .isEmpty == true
@@ -89,7 +108,10 @@ struct ObjectRequests: ClientKind {
     _ id: OperationID, _ operation: Operation, _ outcome: OperationOutcome,
     _ context: inout ClientContext
   ) {
-    context.engine.schedule(
-      endings.take(id), at: context.now, .control, actor: context.engine.operatorActor)
+    end(with: endings.take(id), &context)
+  }
+
+  private func end(with event: OperatorEvent, _ context: inout ClientContext) {
+    context.engine.schedule(event, at: context.now, .control, actor: context.engine.operatorActor)
   }
 }

@@ -3,6 +3,7 @@ import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimText
 import FedsimTracing
 import Foundation
 
@@ -43,6 +44,7 @@ package struct ExplainCommand: Subcommand {
     summary: "Look up a key, metric or code, or trace an object or a failing trial.",
     overview:
       "Print the reference entry of a scenario key, a metric, a diagnostic code or an invariant. "
+      + "The topics \(ReferenceTopic.all.map { $0.words[0] }.listed) have an example each. "
       + "Given a scenario with a federation instead, follow one object through writes, "
       + "synchronization and reads, or under GitOps one commit. "
       + "Given a failing trial from 'fedsim check --save', show the "
@@ -83,7 +85,7 @@ package struct ExplainCommand: Subcommand {
     let isFile =
       path == "-" || path.contains { "/:".contains($0) } || path.hasSuffix(".json")
       || FileManager.default.fileExists(atPath: path)
-        && ReferenceManual.entries(named: path).isEmpty
+        && ReferenceManual.entries(named: path).isEmpty && !isFolderNamedLikeTopic
     guard isFile else { return try lookUp(in: context) }
     let source = ScenarioSource(path)
     var isTrial = path == "-" && object == nil
@@ -95,6 +97,10 @@ package struct ExplainCommand: Subcommand {
     }
     if isTrial { return context.handOver() }
     return try follow(in: source, context)
+  }
+
+  private var isFolderNamedLikeTopic: Bool {
+    ReferenceTopic.named(path) != nil && FileManager.default.fileExists(atPath: path + "/.")
   }
 
   /// Prints the timeline of an object, or under GitOps the trace of a commit.
@@ -119,8 +125,9 @@ package struct ExplainCommand: Subcommand {
 
   private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let entries = ReferenceManual.entries(named: path)
-    guard !entries.isEmpty else {
-      let names = ReferenceManual.all.map(\.name)
+    let topic = ReferenceTopic.named(path)
+    guard !entries.isEmpty || topic != nil else {
+      let names = ReferenceTopic.all.flatMap(\.words) + ReferenceManual.all.map(\.name)
       let lastParts = names.compactMap { $0.split(separator: ".").last.map(String.init) }
       let hint = nearestName(to: path, among: names + lastParts).map { "Did you mean '\($0)'?" }
       throw CommandFailure(
@@ -129,11 +136,13 @@ package struct ExplainCommand: Subcommand {
           + (hint ?? "'fedsim explain scenario' lists the keys."))
     }
     let width = min(100, context.reportOptions(isFile: false).width)
-    try context.deliver(
+    let found =
       entries.count > 3
-        ? "'\(path)' matches several entries:\n\n"
-          + ReportTable.list(entries.map { [$0.name, $0.summary] }, in: width)
-        : entries.map { $0.text(width: width) }.joined(separator: "\n"))
+      ? "'\(path)' matches several entries:\n\n"
+        + ReportTable.list(entries.map { [$0.name, $0.summary] }, in: width)
+      : entries.map { $0.text(width: width) }.joined(separator: "\n")
+    let parts = [found, topic?.text(width: width) ?? ""].filter { !$0.isEmpty }
+    try context.deliver(parts.joined(separator: "\n"))
     return .done
   }
 }

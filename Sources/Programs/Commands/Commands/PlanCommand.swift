@@ -153,7 +153,8 @@ struct PlanCommand: Subcommand {
         in: context)
     }
     let finishesAll = !isQuick && [.json, .csv].contains(context.options.format)
-    let ranking = try planner.ranking(finishesAll: finishesAll, finishesRival: pagePath != nil)
+    let ranking = try planner.ranking(
+      finishesAll: finishesAll, finishesRival: pagePath != nil || context.options.format == .html)
     let files: [PlanFolder.File] = ranking.designs.flatMap { $0.trials.map(\.trial) + $0.skipped }
       .map {
         ($0.plan.name, $0.plan.document)
@@ -182,7 +183,8 @@ struct PlanCommand: Subcommand {
     try context.publish { format, isFile in
       var options = context.reportOptions(isFile: isFile)
       options.charts = isDetailed ? [.why] : nil
-      return report.document(format, options) + (format == .text ? next : "")
+      return report.document(format, format == .html ? page : options)
+        + (format == .text ? next : "")
     }
   }
 

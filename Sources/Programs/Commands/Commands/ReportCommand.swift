@@ -63,7 +63,9 @@ struct ReportCommand: Subcommand {
         "'\(source)' is \(kind.map { "\($0.phrase), " } ?? "")not a saved result. Create one with "
           + "'fedsim run <scenario> --save <file>'.")
     }
-    guard context.options.format == .text, shared.exports.isEmpty, shared.charts == nil else {
+    guard [.text, .html].contains(context.options.format), shared.exports.isEmpty,
+      shared.charts == nil
+    else {
       throw CommandFailure(
         .usage,
         "'\(source)' contains only summary figures, so it can be shown only as its command "
@@ -71,7 +73,9 @@ struct ReportCommand: Subcommand {
       )
     }
     try saved.writePage(to: shared.pagePath, context.reportOptions(isFile: true))
-    try context.publish { saved.rendered(as: .terminal, context.reportOptions(isFile: $1)) }
+    try context.publish {
+      saved.rendered(as: $0 == .html ? .html : .terminal, context.reportOptions(isFile: $1))
+    }
     return saved.exitCode
   }
 }

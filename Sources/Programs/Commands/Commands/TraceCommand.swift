@@ -78,7 +78,7 @@ package struct TraceCommand: Subcommand {
       + "expressed in that format, no script is written, and the error gives the event and its "
       + "time."
   )
-  package static let formats: [GlobalOptions.Format] = [.text, .json, .markdown]
+  package static let formats: [GlobalOptions.Format] = [.text, .json, .markdown, .html]
 
   /// The format of an export; nil for a drawing.
   package let form: Form?
@@ -131,7 +131,10 @@ package struct TraceCommand: Subcommand {
     guard form == nil else { return context.handOver() }
     let plan = try plan(in: context)
     let hasObjects = plan.federation != nil || plan.gitOps != nil
-    var query = TraceQuery(subject: chosenSubject ?? (hasObjects ? .object : .write))
+    let isAboutServices =
+      plan.namedObjects.isEmpty && plan.services.contains(where: \.isNamedBySteps)
+    let usualSubject: TraceSubject = isAboutServices ? .service : hasObjects ? .object : .write
+    var query = TraceQuery(subject: chosenSubject ?? usualSubject)
     query.object = objectName
     (query.group, query.region) = (try groupIndex(in: plan), try regionIndex(in: plan))
     query.time = time.map { .zero + $0 }
@@ -159,8 +162,12 @@ package struct TraceCommand: Subcommand {
     try report.writePage(to: pagePath, context.reportOptions(isFile: true))
     try context.publish { format, isFile in
       let options = context.reportOptions(isFile: isFile)
-      return format == .json
-        ? report.json : report.rendered(as: format == .text ? .terminal : .markdown, options)
+      return switch format {
+      case .json: report.json
+      case .html: report.rendered(as: .html, options)
+      case .markdown: report.rendered(as: .markdown, options)
+      case .text, .csv: report.rendered(as: .terminal, options)
+      }
     }
     return .done
   }

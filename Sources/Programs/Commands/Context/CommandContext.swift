@@ -101,7 +101,8 @@ package struct CommandContext: Sendable {
   private func document(
     _ format: GlobalOptions.Format, isFile: Bool, _ render: (GlobalOptions.Format, Bool) -> String
   ) -> String {
-    let text = render(format, isFile)
+    // A page does not depend on the terminal to which it is printed.
+    let text = render(format, isFile || format == .html)
     guard format == .text else { return text }
     let hasColor = reportOptions(isFile: isFile).color
     let parts = text.unicodeScalars.split(separator: "\u{1B}", omittingEmptySubsequences: false)

@@ -25,6 +25,7 @@ extension Exportable {
     switch format {
     case .text: rendered(as: .terminal, options)
     case .markdown: rendered(as: .markdown, options)
+    case .html: rendered(as: .html, options)
     case .json: json(options)
     case .csv: csv(options)
     }

@@ -19,7 +19,10 @@ package protocol Subcommand: Sendable {
 }
 
 extension Subcommand {
-  package static var formats: [GlobalOptions.Format] { GlobalOptions.Format.allCases }
+  package static var formats: [GlobalOptions.Format] {
+    let hasPage = spec.options.contains { $0.name == SimulationOptions.html.spec.name }
+    return GlobalOptions.Format.allCases.filter { $0 != .html || hasPage }
+  }
   package static var toolFormats: [ToolFormat] { [] }
 
   package static func command(for arguments: ParsedArguments) throws(UsageError) -> any Subcommand {

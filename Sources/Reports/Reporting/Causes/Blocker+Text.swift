@@ -181,6 +181,8 @@ extension Blocker {
         "port conflict",
         "a conflict of ports, in which the oldest export of \(service) excludes the others", .ports
       )
+    case .notShared: ("not shared", "exports that the federation does not copy there", nil)
+    case .emptyCluster: ("no endpoint", "asking only for a cluster that exports no endpoint", nil)
     case .noPods: ("no endpoint", "\(service) having no endpoint in any cluster", nil)
     case .hubFailover:
       ("hub failover", "\(service) having no endpoint until the hub moves its pods", .evictAfter)

@@ -61,6 +61,17 @@ extension MeasuredCauses {
     return Breakdown(.changesNotCopied, "changes that are not copied", unit: .count, parts)
   }
 
+  /// Returns the lookups of `figure` that have found no endpoint, by their cause.
+  func emptyLookups(_ figure: ScoreFigure) -> Breakdown? {
+    let parts = counts(of: .resolveMissed, like: figure).map { labels, count in
+      let cause = outcome.causeOfWrongAnswer(labels[.kind] ?? "", service: labels[.service] ?? "")
+      var part = Breakdown.Part(cause.text, cause, count)
+      part.staleService = labels[.service]
+      return part
+    }
+    return Breakdown(.emptyLookups, "empty lookups", unit: .count, parts)
+  }
+
   /// Returns the share of each of `lagKinds` in the period and the place of `figure`.
   private func shares(of row: ScoreRow, _ figure: ScoreFigure) -> [Int64] {
     let records = row.isNormal ? [] : missingCopies(behind: row, figure)
@@ -112,5 +123,14 @@ extension MeasuredCauses {
       return .slowDisk
     }
     return link?.cause ?? usual
+  }
+}
+
+extension Outcome {
+  /// Returns the cause of a stale read or lookup, which has the `name` of a `LagCause` or `Blocker`.
+  func causeOfWrongAnswer(_ name: String, service: String) -> RootCause {
+    if let cause = LagCause(rawValue: name) { return cause.cause(in: self) }
+    guard let blocker = Blocker(rawValue: name), blocker != .partition else { return .partition }
+    return blocker.part(0, service: service, in: self).cause
   }
 }

@@ -183,6 +183,7 @@ package struct MeasuredCauses {
     case .callsFailed: failedCalls(row, figure)
     case .dataLoss: data.breakdown
     case .changesNotCopied: uncopiedChanges(figure)
+    case .emptyLookups: emptyLookups(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil

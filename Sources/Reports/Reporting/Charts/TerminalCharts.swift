@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimStatistics
 
 /// The character charts of one or more scenarios. They become tables on a narrow terminal or with
 /// `--accessible`.
@@ -18,9 +19,11 @@ struct TerminalCharts {
       case .failover: "no hub marks a cluster as failed"
       case .traffic: "nothing is sent between regions"
       case .heatmap: "the scenario has only one region"
-      case .objects: "no step puts an object"
+      case .objects: "no step puts an object or names a service"
       case .services: "the result records no endpoints that clusters synchronize"
       case .leaders: "the result records no election"
+      case _ where outcomes.contains { $0.isAlwaysZero(.resolveLatency) }:
+        "every lookup takes no time; --chart services shows what they return"
       default: "no request succeeded in the measured time"
       }
     return frame.wrapped("There is no \(kind.rawValue) chart, because \(reason).")
@@ -49,7 +52,7 @@ struct TerminalCharts {
     func durationMetricsWithData(_ metrics: [Metric]) -> [Metric] {
       metrics.filter { metric in
         metric.entry.kind == .distribution && metric.entry.unit == .duration
-          && outcomes.contains { $0.hasData(metric) }
+          && outcomes.contains { $0.hasData(metric) && !$0.isAlwaysZero(metric) }
       }
     }
     // The users' calls are never drawn together with the API servers' requests to etcd.
@@ -74,12 +77,21 @@ struct TerminalCharts {
   }
 
   func timelineChart(of metric: Metric) -> TimelineChart? {
-    runs.map { TimelineChart(metric: metric, outcomes: outcomes, runs: $0, frame: frame) }
+    guard !outcomes.allSatisfy({ $0.isAlwaysZero(metric) }) else { return nil }
+    return runs.map { TimelineChart(metric: metric, outcomes: outcomes, runs: $0, frame: frame) }
   }
 
   /// The run that charts over time show for each outcome; nil if an outcome has none.
   private var runs: [SeedResult]? {
     let runs = outcomes.enumerated().compactMap { $1.chartedRun(judgements.dropFirst($0).first) }
     return runs.count == outcomes.count ? runs : nil
+  }
+}
+
+extension Outcome {
+  /// Returns whether the latency `metric` has samples, all of which are zero.
+  func isAlwaysZero(_ metric: Metric) -> Bool {
+    let samples = histogram(metric)
+    return samples.count > 0 && samples.max == 0
   }
 }

@@ -2,7 +2,7 @@ import FedsimJSON
 import FedsimResults
 import FedsimText
 
-/// The sentences of a verdict about the steps `put`, `get` and `delete`.
+/// The sentences of a verdict about the steps that name objects or services.
 struct ObjectFindings {
   let runs: [ObjectRun]
 
@@ -22,13 +22,14 @@ struct ObjectFindings {
   /// A clause on the scenarios in which every request of every seed went well; empty if none.
   var calm: [String] {
     let unharmed = runs.filter { source in
-      let requests = source.outcome.runs.flatMap(\.objects).flatMap(\.requests)
+      let requests = source.outcome.runs.flatMap(\.historiesOfSteps).flatMap(\.requests)
       return source.clauses.isEmpty && requests.allSatisfy { $0.isAnswered && !$0.showsHarm }
     }
     guard !unharmed.isEmpty else { return [] }
-    let hasReads = unharmed.contains { $0.requests.contains { $0.request.action == .get } }
+    let reads = unharmed.flatMap(\.requests).map(\.request.action).filter(\.isRead).distinct
+    let fresh = ", and no \(reads.map(\.rawValue).joined(separator: " or ")) is stale"
     let scope = unharmed[0].name.isEmpty ? "" : "in \(unharmed.map(\.name).listed), "
-    return ["\(scope)every step's request is answered\(hasReads ? ", and no get is stale" : "")"]
+    return ["\(scope)every step's request is answered\(reads.isEmpty ? "" : fresh)"]
   }
 }
 
@@ -50,7 +51,7 @@ extension ObjectRun {
       chosen += all.filter { isOfKind($0.request) }.prefix(1)
     }
     return chosen.map { object, request in
-      let name = run.objects.count > 1 ? " of \(object)" : ""
+      let name = run.historiesOfSteps.count > 1 ? " of \(object)" : ""
       let time = request.sent.map { " at \($0.instantText)" } ?? ""
       return "the \(request.action.rawValue)\(name) from \(shortName(request.origin))\(time) "
         + predicate(of: request, on: object)
@@ -64,33 +65,39 @@ extension ObjectRun {
       return "gets no answer, because \(obstacle(to: request))\(commit)"
     }
     if request.lostTo != nil { return defeat(of: request, on: object) }
-    let found = request.value.map { "returns \($0)" } ?? "finds no object"
+    let isLookup = request.action == .resolve
+    let found =
+      request.value.map { "returns \(isLookup ? clusters(in: $0).listed : $0)" }
+      ?? (isLookup ? "finds no endpoint" : "finds no object")
     let place = shortName(request.place)
     switch request.condition {
     case .stale:
-      return "\(found), although \(missedWrite(of: request, on: object))\(cause(of: request))"
+      let change =
+        isLookup ? missedExport(of: request, on: object) : missedWrite(of: request, on: object)
+      return "\(found), although \(change)\(cause(of: request, on: object))"
+    case .notShared where isLookup: return "\(found), because an export is not shared with \(place)"
     case .notShared: return "\(found), because it is not shared with \(place)"
     case .notPlaced: return "\(found), because the hub has not placed it in \(place)"
     default:
       let expected = expectations.compactMap(\.rule.answer).first { $0.step == request.step }
       return "\(found), which is up to date when it is answered at "
-        + "\((request.ended ?? 0).instantText), but \(expected?.value ?? "") was expected"
+        + "\((request.ended ?? 0).instantText), but \(shortName(expected?.value ?? "")) was expected"
     }
   }
 
   /// Returns the end of a sentence that says why `read` is stale; empty for results before 0.8.
-  private func cause(of read: Request) -> String {
+  private func cause(of read: Request, on object: String) -> String {
     guard let name = read.cause else { return "" }
-    let cause = LagCause(rawValue: name)?.cause(in: outcome) ?? .partition
+    let cause = outcome.causeOfWrongAnswer(name, service: object)
     return ", \(Reason(cause, in: outcome).detailed)"
   }
 
   /// Returns a clause on the effect of a `write` that got no answer; nil if the strips show none
   /// that could not be that of another step.
   private func unansweredCommit(of write: Request, on object: String) -> String? {
-    guard write.action != .get, !write.isAnswered, let sent = write.sent,
-      let history = run.objects.first(where: { $0.name == object })
-    else { return nil }
+    guard !write.action.isRead, !write.isAnswered, let sent = write.sent else { return nil }
+    guard !write.action.isOfService else { return unansweredExport(write, of: object, sent: sent) }
+    guard let history = run.objects.first(where: { $0.name == object }) else { return nil }
     let changes = history.strips.flatMap { zip($0.periods, $0.periods.dropFirst()) }
     let effects = changes.filter { old, new in
       new.value == write.value && old.value != write.value && new.condition != .notRecorded
@@ -111,6 +118,7 @@ extension ObjectRun {
     return switch request.condition {
     case .noQuorum: "its member in \(place) cannot reach a quorum"
     case .noLeader: "its member in \(place) has no leader"
+    case .down where request.action == .resolve: "\(place) is down"
     case .down: "its member in \(place) is down"
     case .unreachable: "its client is cut off from \(place)"
     default: request.error.map { "it fails with \"\($0)\"" } ?? "the run ends first"
@@ -126,6 +134,47 @@ extension ObjectRun {
     guard let write = writes.last, let time = write.sent else { return "the object has changed" }
     return (write.value.map { "\($0) was put" } ?? "the object was deleted")
       + " at \(time.instantText)"
+  }
+
+  /// Returns the short names of the clusters in the `value` of a service.
+  private func clusters(in value: String?) -> [String] {
+    shortName(value ?? "").split(separator: ObjectHistory.siblingSeparator).map(String.init)
+  }
+
+  private func periods(of service: String, in place: String) -> [ObjectHistory.Period] {
+    run.services.first { $0.name == service }?.strips.first { $0.place == place }?.periods ?? []
+  }
+
+  /// Returns a clause on the first cluster that the stale `lookup` wrongly lists or omits.
+  private func missedExport(of lookup: Request, on service: String) -> String {
+    let period = periods(of: service, in: lookup.place).last { $0.start <= lookup.sent ?? 0 }
+    guard let cluster = clusters(in: period?.affected).first else { return "the exports differ" }
+    let isMissing = period?.condition == .missing
+    let own: [Request] = requests.filter { $0.object == service }.map(\.request)
+    let step = own.prefix { $0.step != lookup.step }.last {
+      !$0.action.isRead && $0.isAnswered && shortName($0.place) == cluster
+    }
+    guard let time = step?.sent, step?.action == (isMissing ? .export : .withdraw) else {
+      return "\(cluster) \(isMissing ? "exports it" : "has no endpoint left")"
+    }
+    return "\(cluster) \(isMissing ? "exported" : "withdrew") it at \(time.instantText)"
+  }
+
+  /// Returns a clause on the effect of an export or a withdrawal that got no answer; nil if the
+  /// strip of its cluster shows none before the next such step.
+  private func unansweredExport(_ write: Request, of service: String, sent: Int64) -> String? {
+    let own: [Request] = requests.filter { $0.object == service }.map(\.request)
+    let next = own.first {
+      $0.action == write.action && $0.place == write.place && $0.sent ?? 0 > sent
+    }
+    let all = periods(of: service, in: write.place).filter { $0.condition != .down }
+    func showsEffect(_ period: ObjectHistory.Period) -> Bool {
+      clusters(in: period.value).contains(shortName(write.place)) == (write.action == .export)
+    }
+    let change = zip(all, all.dropFirst()).first { old, new in
+      sent..<(next?.sent ?? .max) ~= new.start && showsEffect(new) && !showsEffect(old)
+    }
+    return change.map { "it still commits at \(PlainNumber.duration($0.1.start))" }
   }
 
   private func defeat(of put: Request, on object: String) -> String {

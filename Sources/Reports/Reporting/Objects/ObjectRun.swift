@@ -10,14 +10,14 @@ struct ObjectRun {
   /// The expectations of the scenario's steps.
   let expectations: [Judgement.Item]
 
-  /// Returns a run for each of `outcomes` that has named objects: one with an unexpected answer if
-  /// there is one, and otherwise the first.
+  /// Returns a run for each of `outcomes` whose steps make requests: one with an unexpected answer
+  /// if there is one, and otherwise the first.
   static func all(_ outcomes: [Outcome], _ judgements: [Judgement]) -> [ObjectRun] {
     outcomes.enumerated().compactMap { index, outcome in
       let items = judgements.dropFirst(index).first?.items.filter { $0.rule.answer != nil } ?? []
       let unexpected = items.lazy.compactMap(\.worstSeed).first
       guard let run = outcome.runs.first(where: { $0.seed == unexpected }) ?? outcome.runs.first,
-        !run.objects.isEmpty
+        !run.historiesOfSteps.isEmpty
       else { return nil }
       let name = outcomes.count > 1 ? outcomes.shortNames[index] : ""
       return ObjectRun(outcome: outcome, run: run, name: name, expectations: items)
@@ -26,7 +26,8 @@ struct ObjectRun {
 
   /// The requests with the names of their objects, in the order in which they were sent.
   var requests: [(object: String, request: ObjectHistory.Request)] {
-    let all = run.objects.flatMap { history in history.requests.map { (history.name, $0) } }
+    let all = run.historiesOfSteps.flatMap { history in history.requests.map { (history.name, $0) }
+    }
     return all.sorted { ($0.1.sent ?? .max, $0.1.step) < ($1.1.sent ?? .max, $1.1.step) }
   }
 
@@ -34,7 +35,7 @@ struct ObjectRun {
 }
 
 extension ExpectRule {
-  /// The answer that a step's `get` is expected to return; nil for other rules.
+  /// The answer that a step's read is expected to return; nil for other rules.
   var answer: Answer? { if case .answer(let expected) = subject { expected } else { nil } }
 }
 
@@ -42,7 +43,7 @@ extension ObjectHistory.Condition {
   /// The words for the condition in a strip or a table.
   var text: String {
     switch self {
-    case .current, .stale, .behind, .down, .unreachable, .gone: rawValue
+    case .current, .stale, .behind, .down, .unreachable, .gone, .missing: rawValue
     case .podsGone: "pods gone"
     case .podsUnknown: "behind"
     case .notShared: "not shared"

@@ -1,7 +1,7 @@
 import FedsimResults
 import FedsimText
 
-/// The requests of the steps `put`, `get` and `delete`, with their results in each scenario.
+/// The requests of the steps that name objects or services, with their results in each scenario.
 struct RequestTable {
   /// A request that one or more scenarios make.
   private struct Row {
@@ -17,7 +17,7 @@ struct RequestTable {
 
   init(_ runs: [ObjectRun]) {
     self.runs = runs
-    let namesObjects = runs.flatMap { $0.run.objects.map(\.name) }.distinct.count > 1
+    let namesObjects = runs.flatMap { $0.run.historiesOfSteps.map(\.name) }.distinct.count > 1
     for (column, source) in runs.enumerated() {
       // The number of requests with each text so far. Never iterated.
       var counts: [String: Int] = [:]
@@ -48,7 +48,7 @@ struct RequestTable {
   func blocks(limit: Int = .max) -> [ReportBlock] {
     func rank(_ index: Int) -> (Int, Int) {
       let requests = rows[index].requests.compactMap(\.self)
-      let isRead = requests.contains { $0.action == .get }
+      let isRead = requests.contains(where: \.action.isRead)
       return (requests.contains(where: \.showsHarm) ? 0 : isRead ? 1 : 2, index)
     }
     let chosen = rows.indices.sorted { rank($0) < rank($1) }.prefix(limit).sorted().map { rows[$0] }
@@ -68,12 +68,20 @@ struct RequestTable {
     return [.table(table)] + (rest > 0 ? [.paragraph(hint)] : [])
   }
 
+  private func expectedText(of row: Row, _ item: Judgement.Item?) -> String {
+    guard let value = item?.rule.answer?.value else { return "" }
+    guard let lookup = row.requests[0], lookup.action == .resolve else { return value }
+    // A line has no room for a list of clusters twice.
+    let isRepeated = value == lookup.answer && value.contains(ObjectHistory.siblingSeparator)
+    return isRepeated ? "the same" : runs[0].shortName(value)
+  }
+
   private func addExpectations(of rows: [Row], to table: inout ReportTable) {
     let items = rows.map { row in
       runs[0].expectations.first { $0.rule.answer?.step == row.requests[0]?.step }
     }
     guard items.contains(where: { $0 != nil }) else { return }
-    table.add(.text("expected", gap: 3), items.map { $0?.rule.answer?.value ?? "" })
+    table.add(.text("expected", gap: 3), zip(rows, items).map(expectedText))
     table.add(
       .text("", gap: 2), cells: items.map { Span($0?.verdictText.short ?? "", $0?.style ?? .plain) }
     )
@@ -93,10 +101,10 @@ extension ObjectRun {
 
   /// Returns the result of `request`, and in how many seeds it is like that if not in all.
   fileprivate func cell(_ request: ObjectHistory.Request) -> Span {
-    var parts = request.resultWords
+    var parts = request.resultWords.map { request.action.isOfService ? shortName($0) : $0 }
     if request.isAnswered, let sent = request.sent, let end = request.ended {
       let latency = PlainNumber.duration(end - sent)
-      if request.action != .get {
+      if !request.action.isRead {
         parts.insert(latency, at: 0)
       } else if end - sent >= Self.slowRead {
         parts.append("after \(latency)")
@@ -120,7 +128,7 @@ extension ObjectHistory.Request {
   fileprivate var resultWords: [String] {
     guard sent != nil else { return ["not sent"] }
     guard let answer else { return [ended == nil ? "unfinished" : "no answer"] }
-    guard action == .get else { return winnerText.map { ["loses to \($0)"] } ?? [] }
+    guard action.isRead else { return winnerText.map { ["loses to \($0)"] } ?? [] }
     return [answer] + (condition == .current ? [] : [condition.text])
   }
 }

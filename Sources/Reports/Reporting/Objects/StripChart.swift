@@ -81,7 +81,7 @@ struct StripChart {
         let kind: ReplayView.Interval.Kind =
           switch period.condition {
           case .current: .value
-          case .stale, .gone, .podsGone: .stale
+          case .stale, .gone, .podsGone, .missing: .stale
           default: .unavailable
           }
         return ReplayView.Interval(

@@ -84,7 +84,7 @@ struct TerminalStrip {
     switch segment.condition {
     case .current: segment.value == nil ? "·" : "─"
     case .notShared, .notPlaced: "·"
-    case .stale, .gone, .podsGone: charset == .ascii ? "#" : "░"
+    case .stale, .gone, .podsGone, .missing: charset == .ascii ? "#" : "░"
     case .notRecorded: " "
     case .behind, .noLeader, .noQuorum, .down, .unreachable, .podsUnknown: "╌"
     }

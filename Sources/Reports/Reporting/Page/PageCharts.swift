@@ -11,7 +11,7 @@ struct PageCharts {
     let calls: [Metric] = [.apiWrite].filter { metric in outcomes.allSatisfy { $0.hasData(metric) }
     }
     let metric = (calls + RequestKind.allCases.map(\.metric)).first { metric in
-      outcomes.contains { $0.histogram(metric).count > 0 }
+      outcomes.contains { $0.histogram(metric).max > 0 }
     }
     guard let metric else { return [] }
     let filter = metric == .apiWrite ? Scorecard.apiWrites : .none

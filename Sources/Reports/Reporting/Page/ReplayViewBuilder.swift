@@ -124,7 +124,8 @@ struct ReplayViewBuilder {
 
   /// The latency series, over all clients, of the first kind of request that has any.
   private var latencies: [SeriesRecord] {
-    (showsEndUsers ? [.call] : RequestKind.allCases).map { kind in
+    (showsEndUsers ? [.call] : RequestKind.allCases).filter { !outcome.isAlwaysZero($0.metric) }.map
+    { kind in
       [Statistic.p50, .p99].compactMap { run.chartedSeries(of: kind.metric, $0, .none) }
     }.first { !$0.isEmpty } ?? []
   }

@@ -45,7 +45,9 @@ struct Headline {
     let (card, causes) = (table.cards[0], causes[0])
     let statement = Statement(causes: causes, provider: table.provider)
     let harms = table.harms.filter { !statement.isPartOfAnother($0) }
-    let latency = [table.leadingLatency].compactMap(\.self).filter { !harms.contains($0) }
+    let latency = [table.leadingLatency].compactMap(\.self).filter {
+      !harms.contains($0) && card[$0]?.value != 0
+    }
     // A second figure of the same failure comes after the first figures of other failures.
     let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
     let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
@@ -110,7 +112,9 @@ struct Headline {
   private var unharmedLoads: [String] {
     let rows: [ScoreRow] = [.callsFailed, .requestsFailed, .callDowntime, .apiDowntime]
     let figures = rows.map { row in table.cards.compactMap { $0[row]?.value } }
-    guard figures[0].allSatisfy({ $0 == 0 }), !table.harms.contains(.requestsPending) else {
+    guard figures[0].allSatisfy({ $0 == 0 }),
+      ![.requestsPending, .emptyLookups].contains(where: table.harms.contains)
+    else {
       return []
     }
     let scope = table.cards.count > 1 ? " in any of the designs" : ""

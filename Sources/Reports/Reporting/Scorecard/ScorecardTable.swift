@@ -60,6 +60,12 @@ package struct ScorecardTable {
     }
   }
 
+  /// Whether the only requests are lookups that take no time, because their nodes have the answer.
+  var hasOnlyInstantLookups: Bool {
+    latencies.map(\.measured?.quantity) == [.lookup]
+      && cards.allSatisfy { $0[latencies[0]]?.value ?? 0 == 0 }
+  }
+
   /// Returns whether another row shows the failures of `row` in every design that has any.
   func isReplaced(_ row: ScoreRow) -> Bool {
     guard let other = row.declaration.replacement else { return false }

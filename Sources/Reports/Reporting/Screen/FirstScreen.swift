@@ -143,6 +143,7 @@ package struct FirstScreen {
     }
     let row = (slowed + all.latencies).first { row in
       let bounds = all.cards.compactMap { $0[row] }.map(\.bound)
+      guard bounds.contains(where: { $0 != 0 }) else { return false }
       return !report.isComparison
         || bounds.contains { low in bounds.contains { row.isClearlyWorse($0, than: low) } }
     }

@@ -28,7 +28,7 @@ struct LatencyStrips {
     let ends = histograms.filter { $0.count > 0 }.flatMap {
       $0.quantiles(partsPerMillion: [1_000, 995_000])
     }
-    guard !ends.isEmpty else { return [] }
+    guard ends.contains(where: { $0 > 0 }) else { return [] }
     func aligned(_ texts: [String]) -> String { texts.map { $0.paddedLeft(to: 9) }.joined() }
     let (axis, head) = (LogAxis(covering: ends), aligned(["median", "p99"]))
     let plot = TerminalPlot(frame, left: columns.map(\.name), right: [head])

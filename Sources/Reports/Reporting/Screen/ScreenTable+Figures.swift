@@ -212,7 +212,7 @@ extension ScreenTable {
     let outcome = designs[design].outcome
     if row.isLag, outcome.sharesNothing { return Span("never") }
     guard row.isLag, outcome.clusters.count == 1 else { return Span("not simulated", .faint) }
-    let requests = outcome.runs.flatMap(\.objects).flatMap(\.requests)
+    let requests = outcome.runs.flatMap(\.historiesOfSteps).flatMap(\.requests)
     let hasOutage =
       table.cards[design].showsHarm(.apiDowntime) || requests.contains { $0.error != nil }
     let isServed =

@@ -20,6 +20,8 @@ struct Findings {
 
   private(set) var all: [UnlocatedDiagnostic] = []
   private(set) var errorCount = 0
+  /// The notation of the file, in which a help gives the text to paste.
+  var syntax: ScenarioSyntax = .json
   /// The code, position and message of each finding that has been added. Never iterated.
   private var identities: Set<String> = []
 

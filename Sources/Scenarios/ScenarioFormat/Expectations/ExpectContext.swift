@@ -86,7 +86,7 @@ struct ExpectContext {
     case .database: (hasDatabase, "no call reaches a service with \"replication\"")
     case .faults: (hasFault, "there is no fault to recover from")
     case .steps:
-      (steps.contains { $0.request == nil }, "there are no steps other than put, get and delete")
+      (steps.contains { $0.request == nil }, "there are no steps other than single requests")
     case .recoveryStep:
       (steps.contains(where: \.isRecovery), "there is no restoreSnapshot or forceNewCluster step")
     }

@@ -131,7 +131,7 @@ struct ExpectationDecoder {
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
     if let found = Metric.parse(name) { return found }
-    let near = nearestName(to: name, among: Metric.allNames)
+    let near = Metric.name(meantBy: name)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
       help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")

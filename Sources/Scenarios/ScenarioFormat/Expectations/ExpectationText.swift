@@ -53,6 +53,18 @@ public enum ExpectationText {
     return tree(text, &findings)
   }
 
+  /// Returns the object for an element of a file's `expect` that is a string, or else the element.
+  static func expand(_ element: JSONNode, _ findings: inout Findings) -> JSONNode {
+    guard let text = element.string else { return element }
+    var own = Findings()
+    let object = tree(text, &own)
+    for var finding in own.all {
+      (finding.span, finding.related) = (element.span, [])
+      findings.add(finding)
+    }
+    return object?.located(at: element.span) ?? JSONNode(value: .invalid, span: element.span)
+  }
+
   private static func decode(
     _ node: JSONNode?, of text: String, _ findings: Findings, for plan: Plan?, needsLimit: Bool
   ) -> ExpectationResult {
@@ -135,7 +147,10 @@ public enum ExpectationText {
         limit == nil
         ? "a figure must have the form METRIC [STATISTIC]"
         : "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT"
-      let help = "for example: \(limit == nil ? figureExample : example)"
+      let statistic = parts.first { Statistic(rawValue: String($0)) != nil }
+      let metric = Metric.name(meantBy: parts.filter { $0 != statistic }.joined())
+      let meant = metric.map { "write \($0) \(statistic ?? "p99") \(text[subject.endIndex...])" }
+      let help = meant ?? "for example: \(limit == nil ? figureExample : example)"
       findings.add(.badExpectation, form, at: whole, help: help)
       return nil
     }

@@ -1,4 +1,5 @@
 import FedsimJSON
+import FedsimText
 import FedsimYAML
 
 /// The two notations of a scenario file.
@@ -13,6 +14,25 @@ package enum ScenarioSyntax {
   /// Returns a scenario that fedsim has written as JSON in this notation.
   package func text(ofJSON json: String) -> String {
     self == .yaml ? YAMLConverter.yaml(from: json) : json
+  }
+
+  /// Returns a key with its `value` on one line, for a message.
+  func line(_ key: String, _ value: JSONNode) -> String { "\(line(.string(key))): \(line(value))" }
+
+  /// Returns `value` on one line, for a message.
+  func line(_ value: JSONNode) -> String {
+    if let members = value.members, !members.isEmpty {
+      return "{ \(members.map { line($0.key, $0.value) }.joined(separator: ", ")) }"
+    }
+    if let elements = value.elements { return "[\(elements.map(line).joined(separator: ", "))]" }
+    // A text needs no quotes in YAML if it is read back as itself.
+    if self == .yaml, let text = value.string,
+      case .success(let list) = YAMLParser.parse(Array("[\(text)]".utf8)),
+      list.elements?.map(\.string) == [text]
+    {
+      return terminalSafe(text)
+    }
+    return terminalSafe(value.text(.compact))
   }
 
   /// Parses a scenario in the notation that it has. The name decides only where the text does not.

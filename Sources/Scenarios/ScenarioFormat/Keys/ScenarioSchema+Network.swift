@@ -69,8 +69,10 @@ extension ScenarioSchema {
   private static let quality: [Key<LinkPlan>] = [
     Key.stored(
       "jitter", \.jitter, .jitter,
-      "The variation in packet delay: \"none\", a profile from `fedsim list jitters`, or a list of "
-        + "[cumulative probability, multiple of the median delay] points."),
+      "The variation in packet delay: a duration, \"none\", a profile from `fedsim list jitters`, "
+        + "or a list of [cumulative probability, multiple of the median delay] points. As in "
+        + "netem, \"10ms\" varies each one-way delay between regions uniformly by up to 10 ms "
+        + "either way."),
     Key.stored(
       "loss", \.lossPartsPerMillion, .percentage, resolvedName: "lossPpm",
       "The percentage of packets that are lost."),
@@ -126,7 +128,7 @@ extension ScenarioSchema {
       [
         "oneWay": .duration(link.oneWay), "jitterPoints": link.jitter.customPoints,
         "estimated": .bool(link.isEstimated), "source": .string(link.source),
-      ]
+      ] + (link.spread == .zero ? [:] : ["jitterSpread": .duration(link.spread)])
     })
 
 }
@@ -145,8 +147,10 @@ extension ValueFormat<DistributionPlan> {
     write: { distribution, _ in .string(distribution.name) })
 
   fileprivate static let jitter = Self(
-    type: .either([.choice(["none"] + JitterProfile.all.map(\.name)), multipliers.type]),
+    type: .either([.choice(["none"] + JitterProfile.all.map(\.name)), .roundTrip, multipliers.type]
+    ),
     read: { view, key, builder in
+      if let spread = view.duration(key) { return .constant(1_000_000, name: spread.compactText) }
       guard let name = view.text(key) else { return multipliers.read(view, key, &builder) }
       if name == "none" { return .constant(1_000_000, name: name) }
       return JitterProfile.named(name).map { .profile($0) }

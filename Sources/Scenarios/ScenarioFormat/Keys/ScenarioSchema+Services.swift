@@ -14,7 +14,7 @@ extension ScenarioSchema {
     "service", "a service",
     "A Service. It takes exactly one of `endpoints`, `replicas`, `externalEndpoints` and "
       + "`externalName`, and in Kubernetes clusters one of the first two. A managed database takes "
-      + "none of them.",
+      + "none of them, and a service that steps export needs none.",
     refusals: [
       "retries": "set the clients' \"retries\" in \"load\"",
       "ttl": "write \"globalBalancer\": { \"preset\": \"dns\", \"ttl\": \"30s\" }",
@@ -88,7 +88,9 @@ extension ScenarioSchema {
     derived: { service, resolved in
       [
         "backends": .object(
-          service.backends.map { (resolved.plan.groups[$0.group].name, .number($0.endpoints)) }),
+          service.backends.filter(\.isDeclared).map {
+            (resolved.plan.groups[$0.group].name, .number($0.endpoints))
+          }),
         "externalName": service.alias.map(resolved.service) ?? .null,
         "routes": resolved.list(routeKeys, service.routes),
       ] + resolved.trafficValues(of: service)

@@ -62,8 +62,8 @@ extension ScenarioSchema {
         "timeout", \.patience, .duration(.wait),
         fallback: "{default}, plus the `takes` of a recovery", formerly: ["patience"],
         "The time after which an unfinished step fails. Until then, requests that etcd temporarily "
-          + "rejects are retried every second. A `put`, `get` or `delete` is not retried, and by "
-          + "default has the timeout of a load."),
+          + "rejects are retried every second. A request for an object or a service is not "
+          + "retried, and by default has the timeout of a load."),
     ],
     resolvedOrder: ["text", "start", "patience", "do", "startsAfter"],
     derived: { step, resolved in
@@ -87,7 +87,7 @@ extension ScenarioSchema {
     "stepTrigger", "a trigger", trigger.summary, trigger.fields)
 
   private static let kindsOfStep: [KeyTable<StepPlan>.Variant] =
-    kindsOfOperatorStep + kindsOfDeploymentStep + kindsOfObjectStep
+    kindsOfOperatorStep + kindsOfDeploymentStep + kindsOfObjectStep + kindsOfServiceStep
 
   private static let kindsOfOperatorStep: [KeyTable<StepPlan>.Variant] = [
     .init(

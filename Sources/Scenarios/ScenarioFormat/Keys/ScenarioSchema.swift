@@ -103,8 +103,8 @@ public enum ScenarioSchema {
         "The application that end users call. Its pods run in the clusters of `kubernetes`, which "
           + "share its replicas, or in those of `federation`."),
       Key.manual(
-        "load", .list(.object(loadKeys.object), 0...1_000),
-        "The client workloads that send requests."),
+        "load", .either([.list(.object(loadKeys.object), 0...1_000), .object(loadKeys.object)]),
+        "The client workloads that send requests. A single one needs no list."),
       Key.manual(
         "federation", .object(federationKeys.object),
         "How the clusters replicate objects to each other. Without this key they are independent."),
@@ -115,8 +115,10 @@ public enum ScenarioSchema {
         "steps", .list(.object(stepKeys.object), 0...1_000),
         "The operator actions to perform during the run, such as replacing a member."),
       Key.manual(
-        "expect", .list(.object(expectationKeys.object), 0...1_000),
-        "The expectations that the results are checked against after the run."),
+        "expect",
+        .either([.list(.either([.object(expectationKeys.object), .text]), 0...1_000), .text]),
+        "The expectations that the results are checked against after the run. A string is a rule "
+          + "as for `--expect`, such as \"write p99 < 200ms\"."),
       Key.stored(
         "strictLimits", \.hasStrictLimits, .boolean,
         "Whether an upper limit means what an SLO means. It must then hold in every region, and "

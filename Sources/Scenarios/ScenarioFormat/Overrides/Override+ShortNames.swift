@@ -1,4 +1,5 @@
 import FedsimJSON
+import FedsimResults
 
 // Lets `--set` and `--vary` take the last part of a path: `heartbeat` for `groups.*.heartbeat`.
 extension Override {
@@ -25,7 +26,28 @@ extension Override {
         help: "write \(alternatives(paths.map(quoted)))")
       return []
     }
-    return [parents.first.map { prefixed($0) } ?? self]
+    if let parent = parents.first { return [prefixed(parent)] }
+    guard let meant = Self.shortName(meantBy: names[0], in: root) else { return [self] }
+    findings.add(
+      .unknownKey, "unknown key \(quoted(names[0])) in a scenario", at: path[0].span,
+      help: "did you mean \(quoted(meant))?")
+    return []
+  }
+
+  /// Returns the short name that the unknown `name` probably means in `root`.
+  private static func shortName(meantBy name: String, in root: JSONNode) -> String? {
+    func keys(of object: SchemaObject) -> [String] {
+      object.fields(variant: nil).flatMap { [$0.key] + ($0.type.object.map(keys) ?? []) }
+    }
+    let top = ScenarioSchema.root.fields
+    guard nearestName(to: name, among: top.map(\.key)) == nil, !SchemaChecker.isPrivate(name),
+      ScenarioSchema.root.refusals[name] == nil
+    else { return nil }
+    let sections = top.filter { root[$0.key] != nil || $0.key == "network" }
+    let known = ["rtt", "rate"] + sections.compactMap(\.type.object).flatMap(keys)
+    let meanings = CommonWords.keys(meantBy: name).map { $0 == "arrivals" ? "rate" : $0 }
+    return meanings.first(where: known.contains)
+      ?? nearestName(to: name, among: known.filter { $0 != name })
   }
 
   /// Returns the shortest paths to the objects that have a key `name`, in the sections that

@@ -15,24 +15,21 @@ struct ObjectStepReader {
     /// Its start in nanoseconds; nil if only the run can tell.
     let start: Int64?
 
-    var returns: JSONNode? { request.action == .get ? view.node("returns") : nil }
+    var returns: JSONNode? { request.action.isRead ? view.node("returns") : nil }
   }
 
-  /// The scenario's regions, links, clusters and federation.
-  private let layout: Plan
-  private let regionIndex: [String: Int]
+  private let places: StepPlaces
+  private var layout: Plan { places.layout }
   /// The number of puts of each object so far. Never iterated.
   private var putCounts: [NamedObject: Int] = [:]
 
-  init(layout: Plan, regionIndex: [String: Int]) {
-    (self.layout, self.regionIndex) = (layout, regionIndex)
-  }
+  init(_ places: StepPlaces) { self.places = places }
 
   /// Returns the request of a step with this `action`, or nil after an error.
   mutating func request(_ action: ObjectAction, _ view: ObjectView, _ findings: inout Findings)
     -> ObjectRequest?
   {
-    let (object, client) = (object(view, &findings), client(view, &findings))
+    let (object, client) = (object(view, &findings), places.client(view.node("from"), &findings))
     guard let object, let client else { return nil }
     let hub = action == .get ? nil : layout.federation?.owner.map { Int($0.index) }
     var request = ObjectRequest(
@@ -64,41 +61,6 @@ struct ObjectStepReader {
       help: near.map { "did you mean the kind \(quoted($0))?" }
         ?? "kinds: \(kinds.joined(separator: ", "))")
     return nil
-  }
-
-  /// Returns the place that `from` names, with the client's region and the cluster that it uses.
-  private func client(_ view: ObjectView, _ findings: inout Findings)
-    -> (name: String, region: Int, group: Int)?
-  {
-    guard let node = view.node("from"), let name = node.string else { return nil }
-    let (regions, groups) = (layout.regions.map(\.name), layout.groups.map(\.name))
-    if let region = regionIndex[name] {
-      let namesake = groups.firstIndex(of: name) ?? groups.firstIndex(of: regions[region])
-      return (namesake ?? nearestGroup(to: region)).map { (regions[region], region, $0) }
-    }
-    if let group = groups.firstIndex(of: name) {
-      let cluster = layout.groups[group]
-      let home = cluster.preferredLeaderRegion ?? cluster.members.first?.region
-      return home.map { (name, $0, group) }
-    }
-    let shortNames = regions.compactMap { $0.split(separator: ":").last.map(String.init) }
-    let known = shortNames + groups.filter { !regions.contains($0) && !shortNames.contains($0) }
-    _ = NameTable("place", .unknownRegion, known).find(name, at: node.span, &findings)
-    return nil
-  }
-
-  /// Returns the cluster with the member nearest to `region`. A hub or broker is chosen only if no
-  /// other cluster is as near.
-  private func nearestGroup(to region: Int) -> Int? {
-    guard layout.links.count == layout.regions.count * layout.regions.count else { return nil }
-    let center = layout.federation.flatMap { $0.strategy.hasCenter ? $0.center : nil }
-    func rank(_ group: Int) -> (Int64, Int) {
-      let distances = layout.groups[group].members.map {
-        $0.region == region ? 0 : layout.roundTrip(region, $0.region).nanoseconds
-      }
-      return (distances.min() ?? .max, group == center ? 1 : 0)
-    }
-    return layout.groups.indices.min { rank($0) < rank($1) }
   }
 
   // MARK: Checks of all steps
@@ -152,6 +114,14 @@ struct ObjectStepReader {
   private func rejectUnknownObject(of step: Step, among names: [String], _ findings: inout Findings)
   {
     let object = step.request.object
+    if layout.federation?.services.contains(where: { $0.name == object.name }) == true {
+      let action: ObjectAction = step.request.action == .get ? .resolve : .withdraw
+      let kept = step.view.node.without("do").without("object").without("returns")
+      let meant: JSONNode = ["do": .string(action.rawValue), "service": .string(object.name)]
+      return findings.add(
+        .unknownReference, "\(quoted(object.name)) is a service, and no step puts such an object",
+        at: step.view.caret("object"), help: "write \(findings.syntax.line(meant + kept))")
+    }
     let near =
       names.first { $0.hasSuffix("/" + object.name) || $0 == object.name }
       ?? nearestName(to: object.text, among: names)
@@ -193,16 +163,16 @@ struct ObjectStepReader {
 }
 
 extension ObjectStepReader.Step {
-  /// Returns the expectation that `returns` states; nil without that key. `locate` gives the line
-  /// and the column of a place in the file.
-  func rule(locate: (SourceSpan) -> (Int, Int)) -> ExpectRule? {
+  /// Returns the expectation that `returns` states, which means `value` if that is given; nil
+  /// without that key. `locate` gives the line and the column of a place in the file.
+  func rule(expecting value: String? = nil, locate: (SourceSpan) -> (Int, Int)) -> ExpectRule? {
     guard let node = returns else { return nil }
     let (line, column) = node.span.origin == .file ? locate(node.span) : (0, 0)
     let seconds = start.map { NumberText.fixed($0, per: 1_000_000_000, decimals: 3) }
     let text =
-      "get \(request.object.text) from \(view.text("from") ?? request.origin)"
+      "\(request.action.rawValue) \(request.subject) from \(view.text("from") ?? request.origin)"
       + (seconds.map { " at \(NumberText.trimmed($0)) s" } ?? "")
-    let answer = ExpectRule.Answer(step: index, request: text, value: node.label)
+    let answer = ExpectRule.Answer(step: index, request: text, value: value ?? node.label)
     return ExpectRule(subject: .answer(answer), line: line, column: column)
   }
 }

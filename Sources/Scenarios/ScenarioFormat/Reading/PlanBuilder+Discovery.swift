@@ -30,7 +30,7 @@ extension PlanBuilder {
       warnIfSet("endpointChoice", in: view, reason, help: help)
     }
     // "keep" also confirms that a failover leaves endpoints behind.
-    if discovered.isEmpty, federation.staleEndpoints != .keep {
+    if discovered.isEmpty, serviceRequests.isEmpty, federation.staleEndpoints != .keep {
       warnIfSet("staleEndpoints", in: view, reason, help: help)
     }
     let owner = root.node("services") == nil ? view : root

@@ -19,6 +19,7 @@ extension PlanBuilder {
     let network = root.view("network")
     links = Array(repeating: read(ScenarioSchema.networkKeys, from: network), count: count * count)
     bandwidthSpans = Array(repeating: network?.caret("bandwidth"), count: count * count)
+    readSpread(ofNetwork: network)
     var given = GivenDelays(regions: count)
     for view in root.views("links") {
       guard let ends = linkEnds(view) else { continue }
@@ -26,6 +27,7 @@ extension PlanBuilder {
       for (from, to) in ends.directions {
         let index = from * count + to
         links[index] = read(ScenarioSchema.linkKeys, from: view, onto: links[index])
+        if view.has("jitter") { links[index].spread = view.duration("jitter") ?? .zero }
         if view.baseUnits("bandwidth") != nil { bandwidthSpans[index] = view.caret("bandwidth") }
         guard let oneWay else { continue }
         let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
@@ -36,6 +38,20 @@ extension PlanBuilder {
       warnIfIdle(view, hasDelay: oneWay != nil)
     }
     resolveLinks(given, reportsGaps: !hasDoubtfulTopology)
+  }
+
+  /// Applies a `jitter` that is a duration to the links between regions. It would dwarf the delays
+  /// within a region, which keep their usual jitter.
+  private mutating func readSpread(ofNetwork view: ObjectView?) {
+    guard let view, let spread = view.duration("jitter"), spread > .zero else { return }
+    for index in links.indices {
+      if index.isMultiple(of: regions.count + 1) {
+        links[index].jitter = LinkPlan.defaults.jitter
+      } else {
+        links[index].spread = spread
+      }
+    }
+    if regions.count == 1 { warnIfSet("jitter", in: view, "within a region if it is a duration") }
   }
 
   /// Whether something is wrong where round trips come from, so that a gap may be no gap.
@@ -130,7 +146,11 @@ extension PlanBuilder {
     for from in 0..<count {
       for to in 0..<count {
         let entry = from == to ? nil : delay(from: from, to: to, given: given)
-        if entry == nil && from != to { noteGap(from, to, &gaps) }
+        if entry == nil, let reverse = given[to, from] {
+          if reportsGaps { reportMissingReverse(of: reverse, from: to, to: from) }
+        } else if entry == nil, from != to {
+          noteGap(from, to, &gaps)
+        }
         entries.append(entry)
         let index = from * count + to
         if !links[index].isReliable { links[index].window = nil }
@@ -141,6 +161,16 @@ extension PlanBuilder {
     }
     if reportsGaps { reportGaps(gaps) }
     warnOfRoundTrips(entries)
+  }
+
+  private mutating func reportMissingReverse(of given: DelayEntry, from: Int, to: Int) {
+    let names = [regions[from].name, regions[to].name]
+    findings.add(
+      .missingRoundTrip,
+      "only the reverse direction is missing, from \(quoted(names[1])) to \(quoted(names[0]))",
+      at: given.span ?? regions[to].span, label: "this applies to one direction",
+      help: "in place of \"from\" and \"to\", write "
+        + findings.syntax.line("between", .strings(names)))
   }
 
   /// Reports names that could be several regions' where a round trip is missing for it, and the

@@ -6,6 +6,9 @@ extension PlanBuilder {
   /// Returns the services that `view` lists, without their references to each other.
   mutating func readServices(_ view: ObjectView) -> [ServicePlan] {
     var services: [ServicePlan] = []
+    let exports = root.views("steps").filter { $0.text("do") == "export" }.map {
+      $0.text("service")
+    }
     for view in view.views("services") {
       guard let name = view.text("name") else { continue }
       let namespace = view.text("namespace") ?? ServicePlan.defaults.namespace
@@ -15,10 +18,12 @@ extension PlanBuilder {
           at: view.nameSpan)
         continue
       }
-      if view.text("replication") != ServicePlan.Replication.managed.rawValue {
-        requireExactlyOneKey(
-          of: ["endpoints", "replicas", "externalEndpoints", "externalName"], in: view,
-          subject: "a service")
+      let sources = ["endpoints", "replicas", "externalEndpoints", "externalName"]
+      let isExportedByStep = exports.contains(name) || exports.contains("\(namespace)/\(name)")
+      if view.text("replication") != ServicePlan.Replication.managed.rawValue,
+        !isExportedByStep || sources.contains(where: view.has)
+      {
+        requireExactlyOneKey(of: sources, in: view, subject: "a service")
       }
       var service = read(ScenarioSchema.serviceKeys, from: view)
       service.globalBalancer = globalBalancer(view)
@@ -30,7 +35,7 @@ extension PlanBuilder {
       let named =
         ["ports": service.ports.keys.sorted(), "exportedAt": service.exportedAt.keys.sorted()]
         as KeyValuePairs
-      for (key, clusters) in named {
+      for (key, clusters) in named where key != "ports" || !isExportedByStep {
         for group in clusters where !service.backends.contains(where: { $0.group == group }) {
           warnIfSet(
             key, in: view,

@@ -18,18 +18,22 @@ extension PlanBuilder {
     }
   }
 
+  /// Declares the services that steps export, so that any load or fault may name them.
+  mutating func readServiceSteps() {
+    var reader = ServiceStepReader(stepPlaces, root: root)
+    serviceRequests = reader.requests(&findings)
+    federation?.services = reader.services
+  }
+
   mutating func readSteps() {
-    var layout = plan
-    (layout.regions, layout.links) = (regions.map(\.plan), links)
-    (layout.groups, layout.federation) = (groups.map(\.plan), federation)
-    var objects = ObjectStepReader(layout: layout, regionIndex: regionIndex)
+    var objects = ObjectStepReader(stepPlaces)
     var views: [ObjectView] = []
-    for (view, newcomers) in zip(root.views("steps"), newcomers) {
+    for (position, view) in root.views("steps").enumerated() {
       let kind: StepPlan.Kind? =
-        if let action: ObjectAction = view.choice("do") {
-          objects.request(action, view, &findings).map { .request($0) }
-        } else {
-          stepKind(view, newcomers)
+        switch view.choice("do") as ObjectAction? {
+        case let action? where action.isOfService: serviceRequests[position].map { .request($0) }
+        case let action?: objects.request(action, view, &findings).map { .request($0) }
+        case nil: stepKind(view, newcomers[position])
         }
       guard let kind, let (start, after) = readStart(of: view) else { continue }
       var plan = read(ScenarioSchema.stepKeys, from: view)
@@ -67,13 +71,25 @@ extension PlanBuilder {
       }
       faults[fault].plan.start = .afterStep(step, delay: after.delay)
     }
+    checkRequests(of: views, objects)
+  }
+
+  /// Checks the requests of the steps `views` against each other, and adds their expectations.
+  private mutating func checkRequests(of views: [ObjectView], _ objects: ObjectStepReader) {
     let requests = views.enumerated().compactMap { index, view in
       steps[index].plan.request.map {
         ObjectStepReader.Step(index: index, view: view, request: $0, start: start(ofStep: index))
       }
     }
     // A step that could not be read would make the others look wrong.
-    if views.count == root.views("steps").count { objects.check(requests, &findings) }
-    plan.rules += requests.compactMap { $0.rule(locate: locate) }
+    if views.count == root.views("steps").count {
+      objects.check(requests.filter { $0.request.service == nil }, &findings)
+    }
+    let services = ServiceStepReader(stepPlaces, root: root)
+    for step in requests {
+      guard let returns = step.returns else { continue }
+      let answer = step.request.service.map { services.answer(returns, of: $0, &findings) }
+      if let rule = step.rule(expecting: answer, locate: locate) { plan.rules.append(rule) }
+    }
   }
 }

@@ -48,6 +48,8 @@ struct PlanBuilder {
   var deliveredDeploymentCount: Int = 0
   /// Namespaces that `share` names.
   var sharedNamespaces: [(name: String, span: SourceSpan)] = []
+  /// The request of each step that names a service, by the step's position. Never iterated.
+  var serviceRequests: [Int: ObjectRequest] = [:]
   /// By step: the members that it brings in.
   var newcomers: [(group: Int, members: [Int])?] = []
 
@@ -82,6 +84,7 @@ struct PlanBuilder {
     readGroups()
     guard fitRunToOutagesInTurn() else { return nil }
     readFederation()
+    readServiceSteps()
     readKubernetesServices()
     readLoads()
     checkWorkloadSizeLimits()

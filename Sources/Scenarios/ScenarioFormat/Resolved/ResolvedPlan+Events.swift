@@ -85,6 +85,12 @@ extension ResolvedPlan {
         "group": cluster(group), "name": .string(name), "replicas": .number(change.replicas),
         "region": change.region.map(region) ?? .null,
       ]
+    case .request(let request) where request.service != nil:
+      [
+        "service": request.service.map(service) ?? .null, "from": .string(request.origin),
+        "region": region(request.region), "group": cluster(request.group),
+        "endpoints": .number(request.endpoints), "timeout": .string(request.timeout?.compactText),
+      ]
     case .request(let request):
       [
         "object": .string(request.object.text), "from": .string(request.origin),

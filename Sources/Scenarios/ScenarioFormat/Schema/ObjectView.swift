@@ -71,7 +71,9 @@ struct ObjectView {
   /// The elements of a list, without those beyond its limit, which `SchemaChecker` reports.
   func elements(_ key: String) -> [JSONNode] {
     let all = node(key)?.elements ?? []
-    guard case .list(_, let counts) = field(key).type else { return all }
+    guard case .list(_, let counts)? = field(key).type.alternative(for: .array([])) else {
+      return all
+    }
     return Array(all.prefix(counts.upperBound))
   }
 

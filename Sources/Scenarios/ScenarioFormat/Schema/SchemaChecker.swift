@@ -13,7 +13,7 @@ struct SchemaChecker {
       return refuse(node, .object(object), subject: "the file")
     }
     let fields = object.fields(of: node)
-    for member in members where !findings.isFull && !isPrivate(member.key) {
+    for member in members where !findings.isFull && !Self.isPrivate(member.key) {
       guard let field = fields.first(where: { $0.isNamed(member.key) }) else {
         reportUnknown(member, object, fields)
         continue
@@ -36,9 +36,9 @@ struct SchemaChecker {
   }
 
   /// Keys that belong to their authors or to editors.
-  private func isPrivate(_ key: String) -> Bool { key.hasPrefix("x-") || key == "$schema" }
+  static func isPrivate(_ key: String) -> Bool { key.hasPrefix("x-") || key == "$schema" }
 
-  private mutating func reportUnknown(
+  mutating func reportUnknown(
     _ member: JSONMember, _ object: SchemaObject, _ fields: [SchemaField]
   ) {
     let keys = fields.map(\.key).sorted()
@@ -98,7 +98,7 @@ struct SchemaChecker {
       check(elements[1], second, subject: "the second value of \(subject)")
     case .map(_, let value):
       guard let members = node.members else { return refuse(node, type, subject: subject) }
-      for member in members where !isPrivate(member.key) {
+      for member in members where !Self.isPrivate(member.key) {
         check(member.value, value, subject: quoted(member.key))
       }
     case .object(let object):

@@ -54,7 +54,7 @@ extension TracedRun {
       engine.members[$0].store.revision < engine.members[$1].store.revision
     }
     let answer = newest.flatMap {
-      federation?.currentEndpoints(of: ServiceID(service), at: $0, engine)
+      federation?.shownEndpoints(of: ServiceID(service), at: $0, engine)
     }
     return answer?.backends.first { $0.cluster == origin }?.readyEndpoints ?? 0
   }

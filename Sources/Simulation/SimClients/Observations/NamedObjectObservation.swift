@@ -5,6 +5,8 @@ import FedsimSimEngine
 public enum NamedObjectObservation: Sendable {
   /// The step with this index has sent its request.
   case requestSent(step: Int, OperationID)
+  /// The step with this index looks up its service.
+  case resolved(step: Int)
   /// A member has taken a step and sent its responses, or has crashed.
   case memberChanged(MemberIndex)
   /// A fault has begun or ended.

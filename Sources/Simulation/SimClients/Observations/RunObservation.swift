@@ -27,6 +27,8 @@ public enum RunObservation: Sendable {
   /// A lookup returned its endpoints. `deadFor` is the longest time for which one of them had been
   /// dead, and nil if all were alive.
   case resolved(region: Int, isLocal: Bool, deadFor: SimDuration?)
+  /// A lookup of a load has returned no endpoint. It has a cause once the service is exported.
+  case foundNothing(load: LoadIndex, due: SimTime, service: Int, cause: String?)
 
   /// These calls of services have ended, or were in flight at the end of the run.
   case callsEnded([CallRecord])

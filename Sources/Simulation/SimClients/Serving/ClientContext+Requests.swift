@@ -110,7 +110,8 @@ extension ClientContext {
     operations[id].times.processed = now
     let isManualEdit = loads[operations[id].load].plan.isByHand
     if kind.changesObjects, !isManualEdit, let owner = objectOwner,
-      owner != engine.cluster(of: member), !isOfAPIServer(id)
+      owner != engine.cluster(of: member), !isOfAPIServer(id),
+      !loads[operations[id].load].plan.isClientOfSteps
     {
       forward(id, from: member, to: owner)
     } else if engine.members[member].node.isLearner, !kind.isServedByLearners {

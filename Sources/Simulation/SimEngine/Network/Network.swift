@@ -275,6 +275,7 @@ public struct Network: Sendable {
       streams[i].isWithinZone ? withinZone[streams[i].source.region] : links[link].oneWay
     let multiplier: Int64
     if let constant = links[link].jitter.constant {
+      if links[link].spread > .zero { return sampleUniformDelay(ofStream: i, around: median) }
       multiplier = constant
     } else {
       let bits = streams[streams[i].drawing].latency.next()
@@ -285,6 +286,17 @@ public struct Network: Sendable {
     if !overflows { return SimDuration(nanoseconds: product / 1_000_000) }
     let (high, low) = median.nanoseconds.multipliedFullWidth(by: multiplier)
     return SimDuration(nanoseconds: Int64(1_000_000).dividingFullWidth((high, low)).quotient)
+  }
+
+  /// Samples a delay as netem does without a distribution table (sch_netem.c, tabledist).
+  @inline(never) private mutating func sampleUniformDelay(
+    ofStream i: Int, around median: SimDuration
+  )
+    -> SimDuration
+  {
+    let spread = links[streams[i].link].spread
+    let offset = streams[streams[i].drawing].latency.duration(below: spread * 2)
+    return max(.zero, median - spread + offset)
   }
 
   /// Median one-way delay of a stream now, without queueing or loss.

@@ -6,6 +6,8 @@ public struct RegionLink: Sendable {
   public var oneWay: SimDuration
   /// Multiplier of the delay, in parts per million.
   public var jitter: QuantileTable
+  /// The most by which a delay differs from the median, uniformly; only with a constant `jitter`.
+  var spread: SimDuration = .zero
   /// Packets lost, in parts per million.
   public var lossPartsPerMillion: Int64
   /// True for a TCP-like path: order is kept and a lost packet arrives after a retransmission.
@@ -40,7 +42,8 @@ public struct RegionLink: Sendable {
   /// or the round trip and four times its spread, whichever is longer (RFC 6298).
   public var retransmissionTimeout: SimDuration {
     let roundTrip = oneWay.nanoseconds * 2
-    let spread = roundTrip / 1_000 * max(0, jitter.quantile(partsPerMillion: 900_000) - 1_000_000)
-    return SimDuration(nanoseconds: max(200_000_000, roundTrip + 4 * spread / 1_000))
+    let scaled = roundTrip / 1_000 * max(0, jitter.quantile(partsPerMillion: 900_000) - 1_000_000)
+    return SimDuration(
+      nanoseconds: max(200_000_000, roundTrip + 4 * scaled / 1_000 + 4 * spread.nanoseconds))
   }
 }

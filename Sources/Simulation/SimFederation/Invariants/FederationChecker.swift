@@ -164,6 +164,8 @@ struct FederationChecker: Sendable {
         $0.resource ?? .serviceExport == .serviceExport
           && $0.namespace ?? service.namespace == service.namespace
       }
+      // A step can change an export at any time, and the check of convergence covers that.
+      guard service.backends.allSatisfy({ $0.mostByStep == nil }) else { continue }
       let lastExport = service.exportedAt.values.max() ?? .zero
       guard !isRestricted, end - .zero > lastExport + limit else { continue }
       let imports = engine.groups.indices

@@ -1,4 +1,5 @@
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
@@ -8,7 +9,8 @@ import FedsimSimFederation
 import FedsimSimKernel
 
 /// Samples which endpoints of each exported service the lookups of each cluster return, and whether
-/// those endpoints still exist. Its memory is at most `maxStrips` times `maxPeriods`.
+/// those endpoints still exist. The strips of a service that steps name have all endpoints that the
+/// cluster knows, and follow each change at once. No strip has more than `maxPeriods`.
 struct DiscoveryObserver: Sendable {
   /// What one cluster knows of one service at one time.
   private struct View: Equatable, Sendable {
@@ -22,6 +24,7 @@ struct DiscoveryObserver: Sendable {
   private struct Track: Sendable {
     let service: ServiceID
     let cluster: ClusterID
+    let isOfSteps: Bool
     var strip: ObjectHistory.Strip
     /// The latest sample; nil before the first.
     var view: View?
@@ -34,6 +37,10 @@ struct DiscoveryObserver: Sendable {
   private static let exportsPerSample: Int = 40
 
   private var tracks: [Track] = []
+  /// The lookups of steps, by the index of their step. Never iterated.
+  private var lookups: [Int: ObjectHistory.Request] = [:]
+  /// The revision at which the strips of steps have last read each cluster's store.
+  private var revisions: IndexedTable<ClusterID, Revision>
   private let services: [Int]
   /// The number of clusters that could have a strip.
   private let importerCount: Int
@@ -53,21 +60,29 @@ struct DiscoveryObserver: Sendable {
     let callers = ServiceCallers(context, directory)
     let importers = names.indices.filter { $0 != federation.authority || callers.all.contains($0) }
     let clusters = importers.first(Self.maxClusters, preferring: callers.all.contains)
+    let requests = plan.steps.compactMap(\.request)
+    revisions = IndexedTable(repeating: Revision(0), count: plan.groups.count)
     // Calls to a database go to its primary, whatever has been discovered.
     let exported = plan.services.indices.filter {
       !directory.clusters(of: ServiceID($0)).isEmpty && plan.services[$0].replication == nil
     }
     importerCount = importers.count
-    services = exported.first(Self.maxStrips / max(1, clusters.count)) {
+    let sampled = exported.first(Self.maxStrips / max(1, clusters.count)) {
       !callers.byService[$0].isEmpty
     }
+    services = plan.services.indices.filter {
+      sampled.contains($0) || plan.services[$0].isNamedBySteps
+    }
     for service in services {
-      for cluster in clusters {
+      let named = requests.filter { $0.service == service }.map { ClusterID($0.group) }
+      for cluster in Set(clusters + named).ordered() {
         var strip = ObjectHistory.Strip(place: names[cluster])
         if callers.byService[service].contains(cluster) {
           strip.role = ObjectHistory.Strip.callerRole
         }
-        tracks.append(Track(service: ServiceID(service), cluster: cluster, strip: strip))
+        tracks.append(
+          Track(
+            service: ServiceID(service), cluster: cluster, isOfSteps: !named.isEmpty, strip: strip))
       }
     }
     let exportCount = tracks.reduce(0) { $0 + directory.clusters(of: $1.service).count }
@@ -75,10 +90,39 @@ struct DiscoveryObserver: Sendable {
   }
 
   @inline(never) mutating func sample(_ context: ClientContext) {
-    guard let federation = context.federation else { return }
+    nextSample = context.now + interval
+    update(context) { _ in true }
+  }
+
+  @inline(never) mutating func consume(
+    _ observation: NamedObjectObservation, _ context: ClientContext
+  ) {
+    switch observation {
+    case .memberChanged(let member):
+      let cluster = context.engine.cluster(of: member)
+      let revision = context.engine.members[member].store.revision
+      guard context.federation?.transport.localMembers[cluster] == member,
+        revision != revisions[cluster]
+      else { return }
+      revisions[cluster] = revision
+      // A change of a cluster's own export makes the others stale.
+      let hasChanged = update(context) { $0.isOfSteps && $0.cluster == cluster }
+      if hasChanged { update(context, where: \.isOfSteps) }
+    case .faultChanged: update(context, where: \.isOfSteps)
+    case .resolved(let step):
+      update(context, where: \.isOfSteps)
+      lookups[step] = lookUp(for: step, context)
+    case .requestSent, .updatesAccepted, .clusterRebuilt: break
+    }
+  }
+
+  /// Brings the chosen strips up to date, and returns whether any has changed.
+  @discardableResult
+  private mutating func update(_ context: ClientContext, where isChosen: (Track) -> Bool) -> Bool {
+    guard let federation = context.federation else { return false }
     let now = context.now
-    nextSample = now + interval
-    for index in tracks.indices {
+    var hasChanged = false
+    for index in tracks.indices where isChosen(tracks[index]) {
       let view = view(of: tracks[index], federation, context)
       guard view != tracks[index].view else { continue }
       var period = ObjectHistory.Period(
@@ -88,12 +132,51 @@ struct DiscoveryObserver: Sendable {
       period.affected = label(of: view.affected)
       tracks[index].view = view
       tracks[index].strip.record(period, limit: Self.maxPeriods)
+      hasChanged = true
     }
+    return hasChanged
   }
 
-  func histories(_ plan: Plan) -> [ObjectHistory] {
+  /// Returns the result of the `resolve` of `step`. The strips must be up to date.
+  private func lookUp(for step: Int, _ context: ClientContext) -> ObjectHistory.Request {
+    let engine = context.engine
+    guard let request = engine.plan.steps[step].request, let federation = context.federation,
+      let track = tracks.first(where: {
+        $0.service.number == request.service && $0.cluster.number == request.group
+      }), let view = track.view
+    else { preconditionFailure("the lookup of a step has no strip") }
+    var result = ObjectHistory.Request(
+      step: step, action: .resolve, origin: request.origin, value: nil)
+    (result.sent, result.ended) = (context.now.nanoseconds, context.now.nanoseconds)
+    result.place = track.strip.place
+    let isCut = regions[track.cluster].allSatisfy {
+      $0 != request.region && engine.isPartitioned(request.region, from: $0)
+    }
+    guard view.condition != .down, !isCut else {
+      result.condition = view.condition == .down ? .down : .unreachable
+      result.error = RequestFailure.unanswered.text
+      return result
+    }
+    result.value = label(of: view.listed.map(\.cluster), limit: .max)
+    if let wrong = view.affected.first, view.condition != .unreachable {
+      result.condition = .stale
+      result.cause = federation.causeOfWrongAnswer(
+        about: wrong, of: track.service, at: federation.transport.localMembers[track.cluster],
+        engine)
+    } else if federation.exporters(of: track.service, engine).count > view.listed.count {
+      result.condition = .notShared
+    }
+    return result
+  }
+
+  /// Returns the history of each service, with those of the steps' `requests` that name it.
+  func histories(_ plan: Plan, requests: [ObjectHistory.Request]) -> [ObjectHistory] {
     services.map { service in
-      var history = ObjectHistory(name: plan.services[service].name)
+      let own = plan.services[service]
+      let hasNamesake = own.isNamedBySteps && plan.services.count { $0.name == own.name } > 1
+      var history = ObjectHistory(name: hasNamesake ? "\(own.namespace)/\(own.name)" : own.name)
+      history.requests = requests.filter { plan.steps[$0.step].request?.service == service }
+        .map { lookups[$0.step] ?? $0 }
       history.placeCount = importerCount
       history.strips = tracks.filter { $0.service.number == service }.map(\.strip)
       return history
@@ -101,8 +184,8 @@ struct DiscoveryObserver: Sendable {
   }
 
   /// Returns the names of `clusters`, or their number if they are many; nil if there are none.
-  private func label(of clusters: [ClusterID]) -> String? {
-    guard clusters.count <= Self.maxClusters else { return "\(clusters.count) clusters" }
+  private func label(of clusters: [ClusterID], limit: Int = maxClusters) -> String? {
+    guard clusters.count <= limit else { return "\(clusters.count) clusters" }
     let text = clusters.map { names[$0] }.joined(separator: ObjectHistory.siblingSeparator)
     return clusters.isEmpty ? nil : text
   }
@@ -119,7 +202,7 @@ struct DiscoveryObserver: Sendable {
     let member = federation.transport.localMembers[track.cluster]
     if context.engine.members[member].isUp {
       view.listed =
-        federation.currentEndpoints(of: track.service, at: member, context.engine).backends
+        federation.shownEndpoints(of: track.service, at: member, context.engine).backends
     }
     if !context.looksUpEndpoints { applyOwnRoutes(to: &view.listed, of: track, context) }
     let conditions = view.listed.map { condition(of: $0, in: track, federation, context) }
@@ -129,7 +212,10 @@ struct DiscoveryObserver: Sendable {
       return context.endpoints.hasPod(
         of: track.service.number, in: backend.cluster, missingFromExport: asOf)
     }
-    if let worst = worstFirst.first(where: conditions.contains) {
+    let missing = track.isOfSteps ? missingExporters(in: view, of: track, federation, context) : []
+    if !missing.isEmpty, !conditions.contains(.gone) {
+      (view.condition, view.affected) = (.missing, missing)
+    } else if let worst = worstFirst.first(where: conditions.contains) {
       view.condition = worst
       view.affected = zip(view.listed, conditions).filter { $1 == worst }.map(\.0.cluster)
     } else if let earlier = track.view?.incomplete {
@@ -138,6 +224,17 @@ struct DiscoveryObserver: Sendable {
       if !view.affected.isEmpty { view.condition = .podsUnknown }
     }
     return view
+  }
+
+  /// Returns the clusters whose endpoints `view` should list, but does not.
+  private func missingExporters(
+    in view: View, of track: Track, _ federation: FederationState, _ context: ClientContext
+  ) -> [ClusterID] {
+    federation.exporters(of: track.service, context.engine).filter { exporter in
+      !view.listed.contains { $0.cluster == exporter }
+        && federation.sharesExport(
+          of: track.service, from: exporter, with: track.cluster, context.engine)
+    }
   }
 
   /// Corrects the entry of the callers' own cluster, whose pods kube-proxy knows without an export.

@@ -8,13 +8,14 @@ import FedsimSimEngine
 import FedsimSimFederation
 import FedsimSimKernel
 
-/// Records the strips of the objects that steps name, and the results of those steps' requests.
+/// Records the strips of the objects that steps name, and the results of all steps' requests.
 struct NamedObjectObserver: Sendable {
   /// A request in flight.
   private struct Pending: Sendable {
     let id: OperationID
     let step: Int
-    let object: Int
+    /// The index of the object; nil for a service.
+    let object: Int?
     let place: Int
     /// The values that have been the newest since it was sent. Any other answer is stale.
     var freshValues: [String?]
@@ -34,10 +35,10 @@ struct NamedObjectObserver: Sendable {
   /// The puts that may still lose a conflict, by the indexes of their steps and objects.
   private var contenders: [(step: Int, object: Int)] = []
 
-  /// Returns nil if no step names an object.
+  /// Returns nil if no step makes a request.
   init?(_ engine: Engine) {
     let (plan, named) = (engine.plan, engine.plan.namedObjects)
-    guard !named.isEmpty else { return nil }
+    guard plan.steps.contains(where: { $0.request != nil }) else { return nil }
     let places = ObjectPlaces(engine)
     self.places = places
     objects = named.compactMap { object in
@@ -58,6 +59,7 @@ struct NamedObjectObserver: Sendable {
   ) {
     switch observation {
     case .requestSent(let step, let id): recordSent(step, id, context)
+    case .resolved: break
     case .memberChanged(let member):
       readStore(of: member, context)
       update(places.indices(of: context.engine.cluster(of: member)), context)
@@ -133,14 +135,14 @@ struct NamedObjectObserver: Sendable {
     let (place, name) = (
       places.index(of: operation.member), context.engine.plan.steps[step].request
     )
-    guard let object = objects.firstIndex(where: { $0.object == name?.object }) else { return }
+    let object = objects.firstIndex { $0.object == name?.object && name?.service == nil }
     let isCut = context.engine.isCut(context.clients[operation.load.client][operation.member].path)
     requests[step]?.sent = context.now.nanoseconds
     requests[step]?.place = places.all[place].name
     requests[step]?.condition = outages[place] ?? (isCut ? .unreachable : .current)
-    let newest = objects[object].newestValue(for: places.all[place].cluster)
+    let newest = object.flatMap { objects[$0].newestValue(for: places.all[place].cluster) }
     pending.append(Pending(id: id, step: step, object: object, place: place, freshValues: [newest]))
-    if operation.kind == .put, context.federation?.shared != nil {
+    if let object, operation.kind == .put, context.federation?.shared != nil {
       contenders.append((step, object))
     }
   }
@@ -150,16 +152,18 @@ struct NamedObjectObserver: Sendable {
     for (index, read) in pending.enumerated()
     where !read.isServed && context.operations.member(serving: read.id) == member {
       let operation = context.operations[read.id]
-      guard operation.kind.isRead, operation.isAnswered, operation.failure == nil else { continue }
-      let value = objects[read.object].value(at: member, context)
+      guard let object = read.object, operation.kind.isRead, operation.isAnswered,
+        operation.failure == nil
+      else { continue }
+      let value = objects[object].value(at: member, context)
       let cluster = places.all[read.place].cluster
-      let exclusion = value == nil ? objects[read.object].exclusion(of: cluster, context) : nil
+      let exclusion = value == nil ? objects[object].exclusion(of: cluster, context) : nil
       pending[index].isServed = true
       requests[read.step]?.value = value
       requests[read.step]?.condition =
         read.freshValues.contains(value) ? .current : exclusion ?? .stale
       guard requests[read.step]?.condition == .stale else { continue }
-      let keys = context.engine.keys.keysOfSameObject(as: objects[read.object].key)
+      let keys = context.engine.keys.keysOfSameObject(as: objects[object].key)
       requests[read.step]?.cause = context.federation?.causeOfStaleness(
         of: keys, in: cluster, context.engine)
     }
@@ -184,6 +188,11 @@ struct NamedObjectObserver: Sendable {
     requests[ended.step] = request
   }
 
+  /// The requests that name services. `DiscoveryObserver` has the answers to their lookups.
+  var serviceRequests: [ObjectHistory.Request] {
+    requests.compactMap(\.self).filter(\.action.isOfService)
+  }
+
   /// Returns the histories of a run that ends at `end`.
   func histories(until end: SimTime, _ context: ClientContext) -> [ObjectHistory] {
     var all = requests
@@ -193,7 +202,9 @@ struct NamedObjectObserver: Sendable {
     }
     let steps = context.engine.plan.steps
     return objects.map { strips in
-      let own = all.compactMap { $0 }.filter { steps[$0.step].request?.object == strips.object }
+      let own = all.compactMap { $0 }.filter {
+        !$0.action.isOfService && steps[$0.step].request?.object == strips.object
+      }
       return strips.history(with: own, until: end, context)
     }
   }

@@ -1,10 +1,11 @@
 import FedsimFederation
 import FedsimPlans
+import FedsimResults
 import FedsimSimClients
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// The clusters in which loads, pods or ingresses look up each service. No set is iterated.
+/// The clusters in which loads, steps, pods or ingresses look up each service. No set is iterated.
 struct ServiceCallers {
   private(set) var byService: [Set<ClusterID>]
   private(set) var all: Set<ClusterID> = []
@@ -15,6 +16,9 @@ struct ServiceCallers {
     var pending: [(service: Int, callers: [ClusterID])] = []
     for load in context.loads where load.plan.mix.contains(where: \.operation.namesService) {
       pending += plan.services(of: load.plan).map { ($0, [load.cluster]) }
+    }
+    for case let request? in plan.steps.map(\.request) where request.action == .resolve {
+      if let service = request.service { pending.append((service, [ClusterID(request.group)])) }
     }
     while let (named, callers) = pending.popLast() {
       // A load can look up a name that no service has.

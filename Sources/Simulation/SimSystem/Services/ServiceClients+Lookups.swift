@@ -1,6 +1,7 @@
 import FedsimFederation
 import FedsimPlans
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimClients
 import FedsimSimEngine
 import FedsimSimFederation
@@ -187,8 +188,37 @@ extension ServiceClients {
       let isLocal = endpoints.contains { context.engine.region(ofSite: $0.site) == region }
       let deadFor = endpoints.compactMap { context.timeWithoutEndpoints(of: service, at: $0.site) }
       context.emit(.resolved(region: region, isLocal: isLocal, deadFor: deadFor.max()))
+      if endpoints.isEmpty {
+        let (operation, cause) = (context.operations[id], causeOfEmptyAnswer(to: id, context))
+        context.emit(
+          .foundNothing(
+            load: operation.load, due: operation.intended, service: service.number, cause: cause))
+      }
     }
     context.finishedOperations.append((id, .succeeded))
+  }
+
+  /// Returns why the lookup `id` has found nothing, as the name of a `LagCause` or a `Blocker`; nil
+  /// if no cluster has exported its service yet.
+  private func causeOfEmptyAnswer(to id: OperationID, _ context: ClientContext) -> String? {
+    guard let call = calls[id], call.service.number < services.count,
+      let federation = context.federation
+    else { return nil }
+    let (service, operation) = (resolveAlias(call.service), context.operations[id])
+    guard federation.hasBeenExported(service, context.engine) else { return nil }
+    let only = context.loads[operation.load].plan.endpointsIn
+    let exporters = federation.exporters(of: service, context.engine)
+    guard let exporter = exporters.first(where: { $0.number == only ?? $0.number }) else {
+      return (exporters.isEmpty ? Blocker.noPods : .emptyCluster).rawValue
+    }
+    let member = operation.forwarder ?? operation.member
+    if call.usesDNS, operation.intended == context.now,
+      federation.plan.system.forwardsLookups
+        || federation.currentEndpoints(of: service, at: member, context.engine) != .nxdomain
+    {
+      return (call.client.ignoresTimeToLive ? Blocker.ignoredTTL : .nameCache).rawValue
+    }
+    return federation.causeOfWrongAnswer(about: exporter, of: service, at: member, context.engine)
   }
 
   /// Points clients outside of all clusters at the nearest cluster that they can reach, as a

@@ -57,7 +57,14 @@ final class ServiceSurvey {
       services[$0].name
     }
     guard !all.isEmpty else {
-      throw .lacks("service that a federation exports. 'builtin:service-failover' is an example.")
+      let put = run.engine.plan.steps.compactMap(\.request).first { $0.object.kind == .service }
+      let advice = put.map {
+        "A put makes only an object. To export a service, write the step "
+          + "{ at: 10s, do: export, service: \($0.object.name), from: \($0.origin) }."
+      }
+      throw .lacks(
+        "service that a federation exports. "
+          + (advice ?? "'builtin:service-failover' is an example."))
     }
     if let name = query.object, !names.contains(name) {
       throw .lacks(
@@ -85,9 +92,12 @@ final class ServiceSurvey {
   private func update(_ index: Int) {
     let (old, now) = (exports[index], run.engine.now)
     let region = run.engine.region(of: old.cluster)
-    let exportedAt = run.engine.plan.federation?.services[old.service].exportedAt[
-      old.cluster.number]
-    let isReachable = !run.engine.lostRegions[region] && !run.engine.isIsolated(region)
+    let service = run.engine.plan.federation?.services[old.service]
+    let exportedAt = service?.exportedAt[old.cluster.number]
+    // The steps of an isolated cluster are changes of their own, which the partition holds up.
+    let hasSteps = service?.backend(in: old.cluster.number)?.mostByStep != nil
+    let isReachable =
+      !run.engine.lostRegions[region] && (hasSteps || !run.engine.isIsolated(region))
     let count =
       isReachable && now >= .zero + (exportedAt ?? .zero)
       ? run.readyEndpoints(of: old.service, in: old.cluster) : 0

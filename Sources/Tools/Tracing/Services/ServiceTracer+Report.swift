@@ -24,10 +24,16 @@ extension ServiceTracer {
     }
     let (drawn, found) = (arrivals(shown), arrivals(concerned))
     let clusters = drawn.shown.map(\.cluster)
+    let request = requestOfStep(story)
+    let start = request?.sent.map { SimTime(nanoseconds: $0) } ?? change.time
+    let sending = request.map {
+      Diagram.Step(
+        .change, "\($0.action.rawValue) is sent", .event(change.cluster.number), at: start)
+    }
     var report = story.report(
       on: .service, in: change.cluster, lanes: copies.lanes(for: drawn, story),
-      steps: exporterSteps + copies.steps(to: clusters, story)
-        + clusters.flatMap { steps(in: $0, story) }, from: change.time)
+      steps: [sending].compactMap(\.self) + exporterSteps + copies.steps(to: clusters, story)
+        + clusters.flatMap { steps(in: $0, story) + lookups(in: $0, story) }, from: start)
     let (service, place) = (plan.services[change.service].name, plan.shortName(of: change.cluster))
     let amount = counted(abs(change.after - change.before), "endpoint")
     let opening =
@@ -49,6 +55,38 @@ extension ServiceTracer {
         "endpointsAfter": .number(change.after),
       ] + found.json
     return report
+  }
+
+  /// Returns the requests of the steps that name the service in `cluster`, in the order of time.
+  private func requests(in cluster: ClusterID, _ story: SystemStory) -> [ObjectHistory.Request] {
+    let own = story.outcome.runs[0].services.flatMap(\.requests).filter {
+      let request = story.plan.steps[$0.step].request
+      return request?.service == change.service && request?.group == cluster.number
+    }
+    return own.sorted { $0.sent ?? .max < $1.sent ?? .max }
+  }
+
+  /// Returns the export or the withdrawal that has made the change; nil if no step has.
+  private func requestOfStep(_ story: SystemStory) -> ObjectHistory.Request? {
+    let time = change.time.nanoseconds
+    return requests(in: change.cluster, story).last {
+      !$0.action.isRead && $0.sent ?? .max <= time && time <= $0.ended ?? .max
+    }
+  }
+
+  /// Returns the last `resolve` in `cluster` that misses the change, and the first that has it.
+  private func lookups(in cluster: ClusterID, _ story: SystemStory) -> [Diagram.Step] {
+    let period = change.time..<(change.undoneAt ?? .distantFuture)
+    let steps = requests(in: cluster, story).compactMap { lookup -> Diagram.Step? in
+      guard lookup.action == .resolve, let answer = lookup.answer,
+        let time = lookup.sent.map({ SimTime(nanoseconds: $0) }), period.contains(time)
+      else { return nil }
+      let text = "resolve returns \(story.outcome.withoutProvider(answer))"
+      let step = Diagram.Step(.lookup, text, .event(cluster.number), at: time)
+      return lookup.condition == .stale ? step.asHarm : step
+    }
+    let learned = learnedAt(in: cluster)?.nanoseconds ?? .max
+    return [steps.last { $0.end < learned }, steps.first { $0.end >= learned }].compactMap(\.self)
   }
 
   /// Returns when `cluster` learned of the change; nil if it never did.

@@ -64,10 +64,10 @@ extension CallDiagnosis {
 
   /// Returns whether the endpoints of `service` at `place` are exported by now.
   private func isExported(_ service: Int, at place: Int, _ context: ClientContext) -> Bool {
-    guard context.looksUpEndpoints,
-      let time = context.engine.plan.federation?.services[service].exportedAt[place]
-    else { return true }
-    return .zero + time <= context.now
+    guard context.looksUpEndpoints, place < context.engine.groups.count else { return true }
+    return context.federation?.isExported(
+      ServiceID(service), from: ClusterID(place), context.engine)
+      ?? true
   }
 
   /// Returns whether discovery has sent `hop` to a cluster without endpoints, or has given it none
