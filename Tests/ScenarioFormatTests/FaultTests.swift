@@ -196,7 +196,7 @@ final class FaultTests: XCTestCase {
         """
         { "at": "1s", "kind": "linkDelay", "between": ["east", "west"], "latency": "1s" }
         """,
-        ["E115", "E111"], #line
+        ["E111"], #line
       ),
       (
         "{ \"at\": \"1s\", \"kind\": \"transferLeader\", \"target\": \"west\", \"for\": \"1s\" }",

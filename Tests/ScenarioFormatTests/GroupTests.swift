@@ -114,7 +114,7 @@ final class GroupTests: XCTestCase {
   func testWhatIsWrongWithGroupsIsSaid() {
     let rows: [(keys: String, codes: [String], line: UInt)] = [
       ("\"members\": {}", ["E114"], #line), ("\"members\": []", ["E114"], #line),
-      ("\"voters\": { \"east\": 3 }", ["E115", "E102"], #line),
+      ("\"voters\": { \"east\": 3 }", ["E102"], #line),
       ("\"members\": { \"east\": 3 }, \"perRegion\": 3", ["E116"], #line),
       ("\"perRegion\": 3, \"leader\": \"east\"", ["E116"], #line),
       ("\"members\": { \"east\": 0 }", ["E114"], #line),

@@ -142,7 +142,7 @@ final class SchemaTests: XCTestCase {
     let rows: [(parts: [String: String], message: String, help: String, line: UInt)] = [
       (
         ["load": "[{ \(load): \"20/s\" }]"], "\"arrivals\" must be an object, not a string",
-        "write { \"poisson\": \"20/s\" }", #line
+        "write \"arrivals\": { \"poisson\": \"20/s\" }", #line
       ),
       (
         ["load": "[{ \(load): \"50ms\" }]"], "\"arrivals\" must be an object, not a string",
@@ -150,15 +150,15 @@ final class SchemaTests: XCTestCase {
       ),
       (
         ["federation": "\"karmada-pull\""], "\"federation\" must be an object, not a string",
-        "write { \"preset\": \"karmada-pull\" }", #line
+        "write \"federation\": { \"preset\": \"karmada-pull\" }", #line
       ),
       (
         ["groups": "{}"], "\"groups\" must be a list of clusters, not an object",
-        "write [{ ... }]", #line
+        "write \"groups\": [{ \"name\": \"etcd\" }]", #line
       ),
       (
         ["regions": "\"east\""], "\"regions\" must be a list of names, not a string",
-        "write [\"east\"]", #line
+        "write \"regions\": [\"east\"]", #line
       ),
       (
         ["groups": "[\"etcd\"]"], "an element of \"groups\" must be a cluster, not a string", "",

@@ -110,7 +110,8 @@ final class StepTests: XCTestCase {
       ),
     ]
     for row in rows { XCTAssertEqual(try kind(row.keys), row.expected, row.keys, line: row.line) }
-    let elsewhere = /(drain|uncordon)Cluster|changePlacement|Deployment|^(put|get|delete)$/
+    let elsewhere =
+      /(drain|uncordon)Cluster|Placement|Deployment|^(put|get|delete|export|withdraw|resolve)$/
     let kinds = ScenarioSchema.step.variants?.cases.count { !$0.value.contains(elsewhere) }
     XCTAssertEqual(rows.count - 2, kinds)
   }
@@ -191,7 +192,7 @@ final class StepTests: XCTestCase {
   func testMistakesAreToldAsForFaults() throws {
     let rows: [(step: String, code: DiagnosticCode, says: String, line: UInt)] = [
       ("\"at\": \"1s\", \"do\": \"replace\"", .unknownChoice, "replaceMember", #line),
-      ("\"at\": \"1s\", \"kind\": \"restart\"", .unknownKey, "with \"do\"", #line),
+      ("\"at\": \"1s\", \"kind\": \"restart\"", .unknownKey, "write \"do\"", #line),
       ("\"do\": \"restart\"", .missingKey, "needs \"at\" or \"when\"", #line),
       (
         "\"at\": \"1s\", \"when\": { \"leaderElected\": 1 }, \"do\": \"restart\"",

@@ -3,7 +3,7 @@ extension Metric {
   static let federationMetrics: [Metric] = [
     .syncLag, .endpointChanges, .discoveryLag, .statusLag, .apiCalls, .agentExits, .lagShare,
     .changesMade, .changesDelivered,
-    .changesLost, .changesPending, .changesNotCopied, .changesDestroyed,
+    .changesLost, .changesNotCopied, .changesDestroyed, .changesPending,
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,

@@ -77,7 +77,7 @@ final class SynchronizationReportTests: XCTestCase {
     try LongRun.require()
     for (preset, cluster) in [("karmada-push", "a"), ("karmada-push", "b"), ("karmada-pull", "b")] {
       let rest = """
-        load: [{ from: a, member: a/a-b, arrivals: { poisson: 2/s } }]
+        load: [{ from: a, member: a/a-b, arrivals: { fixed: 1/s } }]
         faults: [{ at: 20s, for: 60s, kind: pause, target: \(cluster)/\(cluster)-a }]
         """
       let text = scenario("preset: \(preset)", seconds: 90, rest)

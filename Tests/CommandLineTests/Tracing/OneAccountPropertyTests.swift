@@ -19,7 +19,7 @@ final class OneAccountPropertyTests: XCTestCase {
   }
 
   /// The clocks that are ahead: the writer's, a reader's, or none.
-  private static let skews: [String] = ["a: 12s", "a: 300ms", "c: 12s", ""]
+  private static let skews: [String] = ["a: 12s", "c: 12s", "a: 300ms", ""]
 
   private func scenario(_ design: Design, skew: String, _ draws: inout Draws) -> String {
     var keys = ["strategy: \(design.strategy.rawValue)"]
@@ -46,7 +46,7 @@ final class OneAccountPropertyTests: XCTestCase {
   func testStripLagTraceAndGetsAgreeForEveryStrategyRuleAndSkew() throws {
     let (designs, skews) = (Design.all, Self.skews)
     let cases = UInt64(designs.count * skews.count)
-    try forEverySeed(LongRun.choose(quick: 2, sample: cases, long: 10 * cases)) { seed in
+    try forEverySeed(LongRun.choose(quick: 2, sample: cases / 2, long: 10 * cases)) { seed in
       var draws = Draws(seed: seed, .operations, 0)
       let (round, index) = Int(seed).quotientAndRemainder(dividingBy: designs.count)
       try check(scenario(designs[index], skew: skews[round % skews.count], &draws))

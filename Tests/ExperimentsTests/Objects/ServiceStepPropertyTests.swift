@@ -18,8 +18,8 @@ final class ServiceStepPropertyTests: XCTestCase {
     FederationStrategy.allCases.map { "strategy: \($0.rawValue)" } + presets.map { "preset: \($0)" }
     + ["strategy: peerWatch, staleEndpoints: withdrawAll, conflicts: lastWriter"]
 
-  /// Returns a scenario whose faults and changes end within 40 s, and which then waits three minutes
-  /// for a last lookup in each cluster.
+  /// Returns a scenario whose faults and changes end within 40 s, and which then waits three
+  /// minutes for a last lookup in each cluster.
   private func scenario(_ design: String, _ draws: inout Draws) -> String {
     let faults = (0..<draws.below(3)).map { _ -> String in
       let kind = draws.pick(["partition, isolate", "regionLoss, region", "crash, target"])
@@ -58,9 +58,10 @@ final class ServiceStepPropertyTests: XCTestCase {
         try checkThatItAgreesWithItsStrip(lookup, history, text)
         checkAgainstTheScript(lookup, history.requests, text)
       }
-      // make-mirror exits on errors and then misses deletions.
-      guard !design.contains("naiveMirror") else { return }
       let last = history.requests.suffix(3)
+      // make-mirror exits on errors, and Linkerd drops a change until its next list in ten minutes.
+      if design.contains("naiveMirror") { return }
+      if design.contains("linkerd"), last.contains(where: { $0.cause == "skipped" }) { return }
       XCTAssertEqual(Set(last.map(\.answer)).count, 1, "\(last)\n\(text)")
       XCTAssertEqual(last.map(\.condition), [.current, .current, .current], text)
     }

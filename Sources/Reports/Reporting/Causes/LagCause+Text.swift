@@ -13,6 +13,18 @@ extension LagCause {
     switch self {
     case .hubWriteLimit where outcome.settings[.federationPreset] == "fleet":
       named("the capacity of Fleet's hub, a rate that is fitted to published figures", nil)
+    case .copyRetry where outcome.total(.alarms) > 0:
+      named(
+        "an agent's backoff after the NOSPACE alarm",
+        outcome.system?.failover == .noHub ? nil : .retryBackoff)
+    case .skipped where outcome.settings[.federationPreset] == "linkerd":
+      named("a mirror that has given up after its retries", nil)
+    default: usualCause(in: outcome)
+    }
+  }
+
+  private func usualCause(in outcome: Outcome) -> RootCause {
+    switch self {
     case .hubWriteLimit: named("the rate limit on the hub's own writes", .hubWrites)
     case .callLimit:
       named("the rate limit on the calls between the hub and a member cluster", .hubCalls)
@@ -21,10 +33,8 @@ extension LagCause {
         "the rate limit on the copies that an agent writes",
         outcome.settings[.agentWrites] == nil
           ? .hubWrites : .agentWrites)
-    case .exportLimit:
-      named("the rate limit on the calls that export changes", .exports)
-    case .copyWorkers:
-      named("an agent that waits for each write before it begins the next", nil)
+    case .exportLimit: named("the rate limit on the calls that export changes", .exports)
+    case .copyWorkers: named("an agent that waits for each write before it begins the next", nil)
     case .claims:
       named("the round trip to the hub that an agent makes before it writes a copy", .rtt)
     case .agentRestart:
@@ -33,29 +43,22 @@ extension LagCause {
         .electAtHub)
     case .debounce: named("the importer waiting for a pause in the changes", nil)
     case .workers: named("the hub's worker pool", .hubWorkers)
-    case .batchLimit:
-      named("agents committing one batch of copies at a time", .batchLimit)
+    case .batchLimit: named("agents committing one batch of copies at a time", .batchLimit)
     case .link: outcome.congestedLink ?? named("a congested link", nil)
     case .gossip: named("gossip, which carries only a few updates per round", nil)
     case .outage: outcome.interruptionOfReplication
     case .lostCommit:
       named("an agent waiting for a commit that was lost in an election", .requestTimeout)
     case .retryBackoff: named("the hub's backoff after failed calls", .retryBackoff)
-    case .reconnectBackoff:
-      named("the backoff before a watch reconnects", .watchBackoff)
+    case .reconnectBackoff: named("the backoff before a watch reconnects", .watchBackoff)
     case .connectRetry: named("the growing wait between attempts to connect", nil)
-    case .deadStream:
-      named("a dead watch stream that is not yet detected", .streamDeadAfter)
+    case .deadStream: named("a dead watch stream that is not yet detected", .streamDeadAfter)
     case .retransmissionBackoff:
       named("the wait for TCP's next retransmission after the outage", nil)
     case .quota: outcome.exhaustedQuota
     case .hubStart: named("a restarted hub that is filling its caches", nil)
     case .silentMember:
       named("an agent waiting for an etcd member that does not answer", .requestTimeout)
-    case .copyRetry where outcome.total(.alarms) > 0:
-      named(
-        "an agent's backoff after the NOSPACE alarm",
-        outcome.system?.failover == .noHub ? nil : .retryBackoff)
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)
@@ -68,10 +71,7 @@ extension LagCause {
     case .orphaned: named("the deletion policy, which keeps the copies", .deletion)
     case .rollout: named("the staged rollout", .soak)
     case .retriesExhausted: named("a hub that has given up after its retries", nil)
-    case .skipped where outcome.settings[.federationPreset] == "linkerd":
-      named("a mirror that has given up after its retries", nil)
-    case .skipped:
-      named("a mirror that restarts from a full list, and so misses deletions", nil)
+    case .skipped: named("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:
       named(
         "a mirror that has exited",

@@ -37,7 +37,7 @@ extension MeasuredCauses {
     return found
   }
 
-  /// Returns whether `figure` is the delay of watchers that mostly wait for other clusters' changes.
+  /// Returns whether `figure` is the delay of watchers that mostly wait for copies.
   func isWaitForCopies(_ figure: ScoreFigure) -> Bool {
     guard figure.metric == .watchDelay, outcome.hasFederation, let delay = figure.value else {
       return false
@@ -127,7 +127,7 @@ extension MeasuredCauses {
 }
 
 extension Outcome {
-  /// Returns the cause of a stale read or lookup, which has the `name` of a `LagCause` or `Blocker`.
+  /// Returns the cause of a stale answer, which has the `name` of a `LagCause` or `Blocker`.
   func causeOfWrongAnswer(_ name: String, service: String) -> RootCause {
     if let cause = LagCause(rawValue: name) { return cause.cause(in: self) }
     guard let blocker = Blocker(rawValue: name), blocker != .partition else { return .partition }

@@ -80,8 +80,9 @@ extension ObjectRun {
     case .notPlaced: return "\(found), because the hub has not placed it in \(place)"
     default:
       let expected = expectations.compactMap(\.rule.answer).first { $0.step == request.step }
+      let wanted = isLookup ? shortName(expected?.value ?? "") : expected?.value ?? ""
       return "\(found), which is up to date when it is answered at "
-        + "\((request.ended ?? 0).instantText), but \(shortName(expected?.value ?? "")) was expected"
+        + "\((request.ended ?? 0).instantText), but \(wanted) was expected"
     }
   }
 

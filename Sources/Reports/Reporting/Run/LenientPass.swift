@@ -76,7 +76,8 @@ extension Judgement.Item {
     let parts = [text(of: figure.value), place.isEmpty && hasFailures ? "with failures" : place]
     let phrase =
       parts.filter { !$0.isEmpty }.joined(separator: " ") + (isOngoing ? ", ongoing" : "")
-    return isBrief ? phrase : "it is " + phrase
+    let countsEmpty = metric == .okRatio && outcome.total(.resolveEmpty) > 0
+    return isBrief ? phrase : "it is \(phrase)\(countsEmpty ? " if empty lookups fail" : "")"
   }
 
   /// Returns `value` rounded, unless it would then look like the limit or read as "none".

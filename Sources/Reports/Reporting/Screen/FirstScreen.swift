@@ -140,6 +140,7 @@ package struct FirstScreen {
     let all = summary.table
     let slowed = all.harms.filter {
       story == nil && $0.isOfDisturbedPeriod && $0.unit == .nanoseconds
+        && (summary.objects.isEmpty || !$0.isLag)
     }
     let row = (slowed + all.latencies).first { row in
       let bounds = all.cards.compactMap { $0[row] }.map(\.bound)

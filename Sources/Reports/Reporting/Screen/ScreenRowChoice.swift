@@ -28,7 +28,7 @@ struct ScreenRowChoice {
       return ScoreRow.latencies.contains(baseline) && row.measured != nil
     }
     let asked: [ScoreRow] =
-      table.latencies + onlyLater + [
+      (table.hasOnlyInstantLookups ? [] : table.latencies) + onlyLater + [
         .rollout, .rolloutInFault, .drift, .staleReads, .dataLossWindow, .cost,
       ]
     let partlySimulated = asked.filter { row in table.cards.contains { $0[row] == nil } }

@@ -78,9 +78,13 @@ struct ScenarioRepair {
     } else {
       checker.reportUnknown(member, guess.object, guess.fields)
     }
-    let message = "\(guess.object.phrase) cannot use \(quoted(member.key)) in this way"
+    // These mistakes fit the schema, so only `PlanBuilder` would find them.
+    let (code, message): (DiagnosticCode, String) =
+      member.key == "mix"
+      ? (.unknownChoice, "\"mix\" names an unknown operation")
+      : (.conflictingKeys, "\(guess.object.phrase) cannot use \(quoted(member.key)) in this way")
     return checker.findings.all.first
-      ?? UnlocatedDiagnostic(code: .conflictingKeys, message: message, span: member.keySpan)
+      ?? UnlocatedDiagnostic(code: code, message: message, span: member.keySpan)
   }
 
   private func help(for correction: KeyGuess.Correction, _ guess: KeyGuess) -> String {
@@ -95,7 +99,7 @@ struct ScenarioRepair {
 }
 
 extension JSONNode {
-  /// Returns this node with `span` as the position of every part that is not from a scenario's text.
+  /// Returns this node with `span` as the position of every part that has none in the scenario.
   func located(at span: SourceSpan) -> JSONNode {
     func position(_ own: SourceSpan) -> SourceSpan {
       own.end == 0 || own.origin == .expectation ? span : own

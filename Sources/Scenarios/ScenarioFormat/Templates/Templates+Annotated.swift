@@ -333,6 +333,7 @@ extension Templates {
         // Other actions: "addMember", "removeMember", "replaceMember", "transferLeader",
         // "destroy", "defragment", "saveSnapshot" and "disarmAlarm".
         // To write and read an object of your own: "put", "get" and "delete".
+        // To discover a service in a federation: "export", "withdraw" and "resolve".
         // With a hub: "drainCluster", "uncordonCluster" and "changePlacement".
         // Without a federation: "forceNewCluster", and restoring a periodic backup:
         // { "at": "80s", "do": "restoreSnapshot", "savedEvery": "5m", "takes": "30s" }

@@ -39,7 +39,7 @@ struct ChangeCounter: Sendable {
     if engine.isMeasuring { made[owner] += 1 }
   }
 
-  /// Counts a change to the hub's `object` for each evicted cluster to which `policy` would send it.
+  /// Counts a change to the hub's `object` for each evicted cluster that `policy` would choose.
   mutating func recordHubWrite(
     of object: KeyID, _ policy: FederationPlan.Placement, _ engine: Engine
   ) {
