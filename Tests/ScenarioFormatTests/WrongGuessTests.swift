@@ -32,6 +32,13 @@ final class WrongGuessTests: XCTestCase {
       ("@", "rtt: [{ from: us-east-1, to: eu-west-1, latency: 90ms }]", links),
       ("@", "network: { latency: 90ms }", links),
       ("@", "links: [[us-east-1, eu-west-1, 90ms]]", links),
+      ("@", "checks: [availability > 99%]", "expect: [okRatio > 99%]"),
+      (
+        "@", "expect: { writeP99: 1s, sync: { p50: 2s } }",
+        "expect: [write p99 <= 1s, syncLag p50 <= 2s]"
+      ),
+      ("expect: [@]", "p99 write latency < 1s", "\"client.write.latency p99 < 1s\""),
+      ("network: { @ }", "jitter: 5", "jitter: 5ms"),
       ("@", "jitter: 5ms", "network: { jitter: 5ms }"),
       ("@", "slo: [write p99 < 1s]", "expect: [write p99 < 1s]"),
       ("links: [{ \(link), @ }]", "latency: 90ms", "rtt: 90ms"),
@@ -78,6 +85,14 @@ final class WrongGuessTests: XCTestCase {
     XCTAssertTrue(
       found[0].contains("load: { arrivals: { poisson: 20/s }, operation: put"), found[0])
     XCTAssertTrue(found[1].contains("did you mean \"timeout\"?"), found[1])
+  }
+
+  func testSettingsOfEtcdMoveIntoTheClusters() {
+    let merged = "write groups: [{ name: local, perRegion: 3, heartbeat: 50ms }]"
+    XCTAssertEqual(
+      helps(result("etcd: { heartbeatInterval: 50ms }")).map { $0.hasSuffix(merged) }, [true])
+    let stretched = helps(result("groups: [{ name: all, perRegion: 2, stretched: true }]"))
+    XCTAssertEqual(stretched.map { $0.hasSuffix("{ us-east-1: 2, eu-west-1: 2 }") }, [true])
   }
 
   func testTheTextForAJSONFileIsJSON() {

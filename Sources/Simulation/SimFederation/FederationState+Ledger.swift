@@ -138,7 +138,7 @@ extension FederationState {
   }
 
   /// Returns the cause for which `cluster` lacks the oldest of its missing versions of `keys`, as
-  /// the name of a `LagCause`, or of the `Blocker` for a partition.
+  /// the name of a `LagCause`, or of the `Blocker` for a partition or a delayed link.
   public func causeOfStaleness(of keys: [KeyID], in cluster: ClusterID, _ engine: Engine) -> String
   {
     func missingSince(_ key: KeyID) -> SimTime {
@@ -150,6 +150,9 @@ extension FederationState {
     else { preconditionFailure("a stale answer has no object") }
     let cause = lagCause(of: key, in: cluster, engine)
     let link = FederationLink(origin: owner, importer: cluster)
+    if cause == .transit, diagnosis.isSlowedDown(link, transport, engine) {
+      return Blocker.linkDelay.rawValue
+    }
     let isPartition = cause == .outage && diagnosis.isPartitioned(link, transport, engine)
     return isPartition ? Blocker.partition.rawValue : cause.rawValue
   }

@@ -73,6 +73,13 @@ extension Tracer {
     let survey = try ServiceSurvey(first, query)
     let story = try finish(first, survey.consume)
     guard let change = survey.choice else {
+      let requests = story.outcome.runs[0].services.flatMap(\.requests)
+      if let failed = requests.first(where: { !$0.action.isRead && $0.error != nil }) {
+        let step =
+          "The \(failed.action.rawValue) from \(story.outcome.withoutProvider(failed.origin))"
+        throw .lacks(
+          "change of endpoints" + query.advice("\(step) gets no answer; 'fedsim run' says why."))
+      }
       throw .lacks(
         "change of endpoints"
           + query.advice(

@@ -79,7 +79,9 @@ final class ServiceStepReportTests: XCTestCase {
     XCTAssertEqual(report["emptyLookups"]?.value ?? 0, 100, accuracy: 2)
     XCTAssertTrue(report.findings[0].contains("pay having no endpoint"), report.answer)
     XCTAssertTrue(report.screen.contains("Endpoints of pay"), report.screen)
-    XCTAssertEqual(try PrintedReport.of(Self.lookups, ["duration=9s", "faults=[]"]).harms, [])
+    let early = try PrintedReport.of(Self.lookups, ["duration=9s", "faults=[]"])
+    XCTAssertEqual(early.harms, [])
+    XCTAssertTrue(early.screen.contains("first export find no endpoint"), early.screen)
   }
 
   func testAnEmptyLookupIsNoSuccessUnderStrictLimits() {

@@ -60,9 +60,11 @@ final class SynchronizationReportTests: XCTestCase {
 
       """
     let cut = "faults: [{ at: 19s, kind: partition, isolate: b }]"
+    let slow = "faults: [{ at: 19s, kind: linkDelay, between: [a, b], rtt: 10s }]"
     let cases: [(federation: String, faults: String, cause: String?)] = [
       ("strategy: peerWatch", "", nil),
       ("strategy: peerWatch", cut, "partition"),
+      ("strategy: peerWatch", slow, "linkDelay"),
       ("strategy: gossip", cut, "partition"),
       ("strategy: peerWatch, conflicts: lastWriter, clocksAhead: { a: 9s }", "", "clockAhead"),
       ("strategy: hubPush, placement: { deletion: orphan }", "", "orphaned"),

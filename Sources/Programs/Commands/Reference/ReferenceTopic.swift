@@ -70,10 +70,10 @@ struct ReferenceTopic: Sendable {
       example: stretchedCluster + "\nfaults: [{ at: 10s, for: 5s, kind: crash, target: leader }]",
       entries: ["groups.members", "groups.leader", "groups.electionTimeout", "faults.kind"]),
     ReferenceTopic(
-      words: ["workload", "loads", "slo", "expectations", "assertions"],
+      words: ["workload", "loads", "slo", "expectations", "assertions", "availability"],
       summary: "A load sends requests from some regions, and expectations limit what they measure. "
         + "A run exits with 1 if an expectation is not met.",
-      example: stretchedCluster + "\nexpect: [write p99 < 200ms]",
+      example: stretchedCluster + "\nexpect: [write p99 < 200ms, okRatio >= 99%]",
       entries: ["load", "expect", "strictLimits"]),
   ]
 

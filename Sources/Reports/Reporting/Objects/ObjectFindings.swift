@@ -8,7 +8,7 @@ struct ObjectFindings {
 
   /// For each scenario, its first read with an unexpected result, and then a request without an
   /// answer (the last that commits, or else the first), its first stale read and its first write
-  /// that has lost a conflict.
+  /// that has lost a conflict. Each further cause of a stale lookup follows.
   var harms: [VerdictLine] {
     runs.flatMap { source in
       source.clauses.map { clause in
@@ -49,6 +49,11 @@ extension ObjectRun {
     var chosen: [(object: String, request: Request)] = []
     for isOfKind in kinds where !chosen.contains(where: { isOfKind($0.request) }) {
       chosen += all.filter { isOfKind($0.request) }.prefix(1)
+    }
+    for other in all where other.request.action == .resolve && other.request.cause != nil {
+      if !chosen.contains(where: { $0.request.cause == other.request.cause }) {
+        chosen.append(other)
+      }
     }
     return chosen.map { object, request in
       let name = run.historiesOfSteps.count > 1 ? " of \(object)" : ""

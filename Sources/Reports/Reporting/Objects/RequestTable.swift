@@ -73,7 +73,7 @@ struct RequestTable {
     guard let lookup = row.requests[0], lookup.action == .resolve else { return value }
     // A line has no room for a list of clusters twice.
     let isRepeated = value == lookup.answer && value.contains(ObjectHistory.siblingSeparator)
-    return isRepeated ? "the same" : runs[0].shortName(value)
+    return isRepeated ? "this list" : runs[0].shortName(value)
   }
 
   private func addExpectations(of rows: [Row], to table: inout ReportTable) {

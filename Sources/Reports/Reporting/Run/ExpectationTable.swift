@@ -123,6 +123,7 @@ struct ExpectationTable {
         let link = item.rule.answer == nil ? "is not" : "instead of"
         var result =
           item.verdict == .failed ? "\(texts.actual) \(link) \(texts.limit)" : item.reason
+        if item.rule.answer != nil { result = outcomes[index].withoutProvider(result) }
         if outcomes[index].hasStrictLimits, let hidden = item.hiddenText(in: outcomes[index]) {
           result =
             item.verdict == .failed

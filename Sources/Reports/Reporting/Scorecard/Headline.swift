@@ -117,6 +117,9 @@ struct Headline {
     else {
       return []
     }
+    if outcomes.contains(where: { $0.total(.resolveEmpty) > 0 }) {
+      return ["the lookups before a service's first export find no endpoint"]
+    }
     let scope = table.cards.count > 1 ? " in any of the designs" : ""
     if figures[0].count == table.cards.count { return ["none of the users' calls fails\(scope)"] }
     let target = table.cards.allSatisfy(\.lostClusters.isEmpty) ? "" : " to a remaining cluster"

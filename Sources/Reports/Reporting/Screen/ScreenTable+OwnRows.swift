@@ -78,9 +78,13 @@ extension ScreenTable {
     let dead =
       worst("dead endpoint called for", .callsToDeadFor)
       ?? worst("dead endpoint returned for", .resolveWrongFor)
-    var discovered = worst(label, .discoveryLag) ?? (dead == nil ? unchanged : nil)
+    let hasSteps = designs.contains {
+      $0.outcome.runs.first?.services.contains { !$0.requests.isEmpty } == true
+    }
+    var discovered = worst(label, .discoveryLag) ?? (dead == nil && !hasSteps ? unchanged : nil)
     discovered?.source = .lagTail
-    return [discovered, dead].compactMap(\.self)
+    let empty = table.harms.contains(.emptyLookups) ? nil : worst("empty lookups", .resolveEmpty)
+    return [discovered, dead, empty].compactMap(\.self)
   }
 
   private func values(_ label: LabelName, of metric: Metric) -> [String] {

@@ -61,9 +61,10 @@ struct ExpectationDecoder {
     guard let found = metric(name, at: node.span) else { return [] }
     let statistic = statistic(view, found.metric, tied: found.statistic)
     if let obstacle = context?.obstacle(to: found.metric) {
+      let other = CommonWords.metrics(meantBy: name).first
       findings.add(
         .metricNotProduced, "the scenario does not produce \(quoted(found.metric.rawValue))",
-        at: node.span, label: obstacle)
+        at: node.span, label: obstacle, help: other.map { "did you mean \(quoted($0))?" } ?? "")
     }
     if context?.hasEndUsers == true, let counterpart = found.metric.counterpartForCalls {
       findings.add(
@@ -131,10 +132,10 @@ struct ExpectationDecoder {
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
     if let found = Metric.parse(name) { return found }
-    let near = Metric.name(meantBy: name)
+    let near = ExpectationGuess.metric(meantBy: name)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
-      help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")
+      help: near.map { "did you mean \(quoted($0))?" } ?? ExpectationGuess.commonRules)
     return near.flatMap(Metric.parse)
   }
 

@@ -142,15 +142,17 @@ public enum ExpectationText {
       subject = text[..<brace]
     }
     let parts = subject.split(separator: " ")
-    guard let name = parts.first, parts.count <= 2 else {
+    guard let name = parts.first, parts.count <= 2,
+      parts.count == 1 || Statistic(rawValue: String(name)) == nil
+    else {
       let form =
         limit == nil
         ? "a figure must have the form METRIC [STATISTIC]"
         : "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT"
-      let statistic = parts.first { Statistic(rawValue: String($0)) != nil }
-      let metric = Metric.name(meantBy: parts.filter { $0 != statistic }.joined())
-      let meant = metric.map { "write \($0) \(statistic ?? "p99") \(text[subject.endIndex...])" }
-      let help = meant ?? "for example: \(limit == nil ? figureExample : example)"
+      let meant = ExpectationGuess.withKnownMetrics(.string(text)).elements?.first?.string
+      let help =
+        meant != text
+        ? "write \(quoted(meant ?? ""))" : "for example: \(limit == nil ? figureExample : example)"
       findings.add(.badExpectation, form, at: whole, help: help)
       return nil
     }

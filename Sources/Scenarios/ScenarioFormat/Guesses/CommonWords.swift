@@ -21,6 +21,9 @@ enum CommonWords {
     "at": "start time after",
     "for": "duration length",
     "members": "nodes voters replicas placement",
+    "heartbeat": "heartbeatinterval",
+    "listEvery": "syncinterval pollinterval",
+    "timeout": "within deadline",
     "arrivals": "rate rps qps throughput persecond requestspersecond opspersecond",
     "clients": "concurrency users threads",
     "valueSize": "size payload",
@@ -59,9 +62,23 @@ enum CommonWords {
     "regionLoss": "outage regionoutage regiondown regionfailure",
     "partition": "isolate cut networkpartition",
     "crash": "kill stop",
+    "hubPull": "hub hubandspoke hubspoke pull",
+    "hubPush": "push",
+    "peerWatch": "mesh fullmesh peer watch",
+    "snapshotDiff": "poll polling",
+  ]
+
+  private static let metrics: KeyValuePairs<String, String> = [
+    "write": "latency put writes putlatency",
+    "read": "get reads getlatency",
+    "okRatio": "availability uptime success",
+    "client.downtime": "downtime unavailability",
+    "syncLag": "sync synclatency replication propagation",
+    "federation.discoveryLag": "discovery discoverylatency",
   ]
 
   static func keys(meantBy word: String) -> [String] { meanings(of: word, in: keys) }
+  static func metrics(meantBy word: String) -> [String] { meanings(of: word, in: metrics) }
   static func values(meantBy word: String) -> [String] { meanings(of: word, in: values) }
 
   private static func meanings(of word: String, in table: KeyValuePairs<String, String>) -> [String]

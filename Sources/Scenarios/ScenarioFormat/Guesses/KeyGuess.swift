@@ -63,6 +63,8 @@ struct KeyGuess {
     let special: Correction? =
       switch object.name {
       case "scenario": section(for: member)
+      case "group" where (node["stretched"] ?? node["stretch"])?.value == .bool(true):
+        stretched(member)
       case "group" where node["perRegion"] == nil: placement(member, under: "members")
       case "service" where scenario["kubernetes"] == nil: placement(member, under: "endpoints")
       case "load": mix(member)
@@ -114,6 +116,7 @@ struct KeyGuess {
       var value =
         values.reshaped(member.value, for: field) ?? values.withUnit(member.value, for: field)
       if field.key == "links" { value = values.inBothDirections(value) }
+      if field.key == "expect" { value = ExpectationGuess.withKnownMetrics(value) }
       guard field.type.fits(field.withCurrentName(value)) else { continue }
       return Correction(replaced: [member.key], members: [field.key: value])
     }
@@ -143,19 +146,51 @@ struct KeyGuess {
         replaced: [member.key] + (node[section] == nil ? [] : [section]),
         members: [section: existing + [member.key: member.value]])
     }
-    return nil
+    return settingsOfGroups(member)
+  }
+
+  /// Moves etcd's settings from the top level into each cluster.
+  private func settingsOfGroups(_ member: JSONMember) -> Correction? {
+    let isSection = ["etcd", "raft"].contains(member.key) && member.value.members != nil
+    guard isSection || ["heartbeat", "electionTimeout", "leader", "disk"].contains(member.key),
+      let groups = node["groups"]?.elements
+    else { return nil }
+    let settings: JSONNode = isSection ? member.value : [member.key: member.value]
+    let merged = groups.map { group in
+      (settings.members ?? []).reduce(group) { $0.without($1.key) } + settings
+    }
+    return Correction(replaced: ["groups", member.key], members: ["groups": .array(merged)])
+  }
+
+  /// Turns `stretched: true` and any number of members into members in all regions.
+  private func stretched(_ member: JSONMember) -> Correction? {
+    let places = node["regions"]?.names ?? values.regions
+    let countKey = (["perRegion", "members"] + Self.countKeys).first { count(of: $0) != nil }
+    let replaced = keys.filter { $0.hasPrefix("stretch") || $0 == countKey || $0 == "regions" }
+    guard replaced.contains(member.key), member.key != "perRegion", !places.isEmpty else {
+      return nil
+    }
+    let total = countKey.flatMap(count).map { countKey == "perRegion" ? $0 * places.count : $0 }
+    return Correction(replaced: replaced, members: ["members": spread(total, over: places)])
+  }
+
+  private static let countKeys: [String] = [
+    "nodes", "voters", "replicas", "pods", "instances", "size", "count",
+  ]
+
+  private func count(of key: String) -> Int? {
+    node[key]?.number?.integer.flatMap { 1...1_000 ~= $0 ? Int($0) : nil }
   }
 
   /// Turns a place and a number, as in `region: a, nodes: 3`, into the counts by place of `target`.
   private func placement(_ member: JSONMember, under target: String) -> Correction? {
     let placeKeys = ["region", "regions", "cluster", "clusters", "in", "from", "location"]
-    let countKeys = [target, "nodes", "voters", "replicas", "pods", "instances", "size", "count"]
     let placeKey = placeKeys.first { node[$0]?.names != nil }
-    let countKey = countKeys.first { 1...1_000 ~= node[$0]?.number?.integer ?? 0 }
+    let countKey = ([target] + Self.countKeys).first { self.count(of: $0) != nil }
     let replaced = [placeKey, countKey].compactMap(\.self)
     let places = placeKey.flatMap { node[$0]?.names } ?? values.regions
     guard replaced.contains(member.key), !places.isEmpty else { return nil }
-    let count = countKey.flatMap { node[$0]?.number?.integer }.map { Int($0) }
+    let count = countKey.flatMap(count)
     if target == "endpoints" {
       guard placeKey != nil || countKey != "replicas" else { return nil }
       let counts = spread((count ?? 1) * places.count, over: places)
@@ -169,7 +204,10 @@ struct KeyGuess {
 
   /// Returns `count` members, by default at least three, divided among `places` in turn.
   private func spread(_ count: Int?, over places: [String]) -> JSONNode {
-    values.counts(of: (0..<(count ?? max(3, places.count))).map { places[$0 % places.count] })
+    let (each, rest) = (count ?? max(3, places.count)).quotientAndRemainder(
+      dividingBy: places.count)
+    let shares = places.enumerated().map { ($1, each + ($0 < rest ? 1 : 0)) }
+    return .object(shares.filter { $1 > 0 }.map { ($0, .number($1)) })
   }
 
   /// Turns shares or rates of writes and reads, as in `writes: 20%`, into the keys of a load.
@@ -225,24 +263,9 @@ struct KeyGuess {
     var members: JSONNode = ["stat": .string(member.key), "below": limit]
     // The help shows the whole expectation, so it must have the right metric too.
     guard let name = node["metric"]?.string, Metric.parse(name) == nil,
-      let metric = Metric.name(meantBy: name)
+      let metric = ExpectationGuess.metric(meantBy: name)
     else { return Correction(replaced: [member.key], members: members) }
     members = ["metric": .string(metric)] + members
     return Correction(replaced: ["metric", member.key], members: members)
-  }
-}
-
-extension Metric {
-  /// Returns the name of the metric that the unknown `name` probably means.
-  static func name(meantBy name: String) -> String? {
-    func letters(_ text: String) -> String {
-      text.lowercased().filter { $0.isLetter || $0.isNumber }
-    }
-    let typed = letters(name)
-    let described = allCases.first { metric in
-      let withoutArea = String(metric.rawValue.drop { $0 != "." })
-      return [withoutArea, metric.entry.title].map(letters).contains(typed)
-    }
-    return described?.rawValue ?? nearestName(to: name, among: allNames)
   }
 }

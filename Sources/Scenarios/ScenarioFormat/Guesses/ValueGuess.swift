@@ -20,10 +20,15 @@ struct ValueGuess {
   func reshaped(_ value: JSONNode, for field: SchemaField) -> JSONNode? {
     if field.key == "links", let links = links(value) { return links }
     if field.key == "mix" { return mix(value) }
+    if field.key == "expect" { return ExpectationGuess.list(for: value) }
+    if field.key == "returns", value.value == .null { return "absent" }
     guard value.kind != nil, !field.type.fits(field.withCurrentName(value)) else { return nil }
     if field.key == "arrivals" {
       let rate = perSecond(value).map { JSONNode.string("\($0)/s") } ?? value
       return SchemaType.rate.fits(rate) ? ["poisson": rate] : nil
+    }
+    if field.key == "jitter", case .number(let digits) = value.value {
+      return .string(digits + "ms")
     }
     switch field.type {
     case .choice(let names):
@@ -48,7 +53,7 @@ struct ValueGuess {
   }
 
   /// Returns an object that says how often each of `names` occurs.
-  func counts(of names: [String]) -> JSONNode {
+  private func counts(of names: [String]) -> JSONNode {
     let distinct = names.enumerated().filter { names.firstIndex(of: $1) == $0 }.map(\.element)
     return .object(distinct.map { name in (name, .number(names.count { $0 == name })) })
   }

@@ -19,6 +19,9 @@ extension ScenarioSchema {
     "fault", "a fault", "A failure that is injected into the run.",
     refusals: [
       "duration": "set the duration of a fault with \"for\"",
+      "add": "set the whole round trip during a linkDelay with \"rtt\"",
+      "extra": "set the whole round trip during a linkDelay with \"rtt\"",
+      "jitter": "set it for the whole run, in \"links\" or in \"network\"",
       "start": "set the start of a fault with \"at\" or \"when\"",
     ],
     variants: kindsOfFault,

@@ -42,6 +42,7 @@ extension ScenarioSchema {
     "step", "a step", "An action that an operator or a user performs during the run.",
     refusals: [
       "kind": "set the action of a step with \"do\"",
+      "returns": "remove it, and check the effect with a later get or resolve",
       "for": "set the time limit of a step with \"timeout\"",
     ],
     variants: kindsOfStep,

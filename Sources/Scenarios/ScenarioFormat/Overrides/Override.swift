@@ -129,7 +129,7 @@ extension Override {
       let indexes =
         (isKey || isWildcard) && !elements.isEmpty
         ? Self.elements(elements, of: object, taking: rest)
-        : [index(of: segment, in: elements, &findings)].compactMap(\.self)
+        : [index(of: segment, in: elements, object, &findings)].compactMap(\.self)
       node.value = .null
       for index in indexes { put(at: rest, in: &elements[index], object, &findings) }
       node.value = .array(elements)
@@ -167,13 +167,17 @@ extension Override {
   }
 
   private func index(
-    of segment: Segment, in elements: [JSONNode], _ findings: inout Findings
+    of segment: Segment, in elements: [JSONNode], _ object: SchemaObject?,
+    _ findings: inout Findings
   ) -> Int? {
     let name = Self.name
     if let index = elements.firstIndex(where: { name($0) == segment.text }) { return index }
     if let index = Int(segment.text), elements.indices ~= index { return index }
     let names = elements.compactMap(name)
-    let near = nearestName(to: segment.text, among: names)
+    let keys = elements.isEmpty ? [] : object?.fields(variant: nil).map(\.key) ?? []
+    let near =
+      nearestName(to: segment.text, among: names + keys)
+      ?? CommonWords.keys(meantBy: segment.text).first(where: keys.contains)
     let range = elements.isEmpty ? "the list is empty" : "indexes: 0 to \(elements.count - 1)"
     let list =
       names.isEmpty ? "" : "; names: \(names.prefix(8).joined(separator: ", "))"

@@ -81,8 +81,11 @@ extension PlanBuilder {
         ObjectStepReader.Step(index: index, view: view, request: $0, start: start(ofStep: index))
       }
     }
-    // A step that could not be read would make the others look wrong.
-    if views.count == root.views("steps").count {
+    // A step or a conflict rule that could not be read would make the others look wrong.
+    let lacksRule =
+      federation != nil && federation?.conflicts == nil
+      && root.view("federation")?.has("conflicts") == true
+    if views.count == root.views("steps").count, !lacksRule {
       objects.check(requests.filter { $0.request.service == nil }, &findings)
     }
     let services = ServiceStepReader(stepPlaces, root: root)

@@ -141,7 +141,7 @@ struct ServiceStepReader {
       ]
       findings.add(
         .unknownReference, "no step exports the service \(quoted(text))", at: view.caret("service"),
-        help: nearestName(to: text, among: services.map(\.name)).map {
+        help: nearestName(to: String(text.prefix { $0 != "." }), among: services.map(\.name)).map {
           "did you mean \(quoted($0))?"
         } ?? "add the step \(findings.syntax.line(step))")
       return nil
@@ -216,7 +216,17 @@ struct ServiceStepReader {
   private func exporter(_ node: JSONNode, of service: ServicePlan, _ findings: inout Findings)
     -> Int?
   {
-    guard let client = places.client(node, &findings), let name = node.string else { return nil }
+    let before = findings
+    guard let client = places.client(node, &findings), let name = node.string else {
+      guard ["none", "nothing", "empty", "nxdomain"].contains(node.string?.lowercased()) else {
+        return nil
+      }
+      findings = before
+      findings.add(
+        .unknownRegion, "the answer without endpoints is called \"absent\"", at: node.span,
+        help: "write \(findings.syntax.line("returns", "absent"))")
+      return nil
+    }
     let exporters = layout.groups.indices.filter { group in
       guard service.replicas != nil else { return service.backend(in: group) != nil }
       return layout.federation?.authority != ClusterID(group)

@@ -65,6 +65,18 @@ struct LagDiagnosis: Sendable {
       && hops.flatMap { [$0, $1] }.allSatisfy { engine.groups[$0].reachableLeader != nil }
   }
 
+  /// Returns whether a fault has more than doubled a delay on the way of `link`.
+  func isSlowedDown(
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    hops(of: link).contains { from, to in
+      let (sender, receiver) = (transport.region(of: from), transport.region(of: to))
+      guard sender != receiver, let path = transport.path(from: from, to: to) else { return false }
+      let usual = engine.plan.links[sender * engine.plan.regions.count + receiver].oneWay
+      return engine.network.medianDelay(of: path) > usual * 2
+    }
+  }
+
   private func isCut(
     _ one: ClusterID, _ other: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {

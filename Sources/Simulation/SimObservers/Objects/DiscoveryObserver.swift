@@ -158,7 +158,9 @@ struct DiscoveryObserver: Sendable {
       return result
     }
     result.value = label(of: view.listed.map(\.cluster), limit: .max)
-    if let wrong = view.affected.first, view.condition != .unreachable {
+    if view.condition == .unreachable {
+      result.condition = .unreachable
+    } else if let wrong = view.affected.first {
       result.condition = .stale
       result.cause = federation.causeOfWrongAnswer(
         about: wrong, of: track.service, at: federation.transport.localMembers[track.cluster],

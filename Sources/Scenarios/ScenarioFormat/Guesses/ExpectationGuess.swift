@@ -1,0 +1,87 @@
+import FedsimJSON
+import FedsimResults
+
+/// Finds the metrics and the rules that people mean by their own words.
+enum ExpectationGuess {
+  /// The help for a metric whose meaning is not known.
+  static let commonRules: String =
+    "common rules are \"write p99 < 200ms\", \"okRatio >= 99%\", \"client.downtime < 5s\" and "
+    + "\"syncLag p99 < 1s\"; \"fedsim list metrics\" has all metrics"
+
+  /// Returns the metric that `name` probably means, with any statistic that it contains.
+  static func metric(meantBy name: String) -> String? {
+    let typed = letters(of: name).replacing("median", with: "p50")
+    if let whole = metric(withLetters: typed) { return whole }
+    for statistic in Statistic.allCases.map(\.rawValue) where typed.contains(letters(of: statistic))
+    {
+      let rest = typed.replacing(letters(of: statistic), with: "")
+      if let found = metric(withLetters: rest.isEmpty ? "latency" : rest) {
+        return "\(found).\(statistic)"
+      }
+    }
+    return nearestName(to: name, among: Metric.allNames)
+  }
+
+  private static func letters(of text: some StringProtocol) -> String {
+    text.lowercased().filter { $0.isLetter || $0.isNumber }
+  }
+
+  private static func metric(withLetters typed: String) -> String? {
+    let described = Metric.allCases.first { metric in
+      letters(of: metric.rawValue.drop { $0 != "." }) == typed
+        || letters(of: metric.entry.title) == typed
+    }
+    return CommonWords.metrics(meantBy: typed).first
+      ?? Metric.allNames.first { letters(of: $0) == typed } ?? described?.rawValue
+  }
+
+  /// Returns the list for `expect` that `value` means if its keys are metrics, as in
+  /// `writeP99: < 100ms`, or if it is a single expectation; nil if it has the right shape.
+  static func list(for value: JSONNode) -> JSONNode? {
+    let elements = (value.elements ?? [value]).flatMap { element -> [JSONNode] in
+      let members = element.members ?? []
+      guard !members.isEmpty,
+        members.allSatisfy({ ScenarioSchema.expectation.field($0.key) == nil })
+      else { return [element] }
+      return members.flatMap { member in
+        let limits = member.value.leaves(at: member.key)
+        return limits.map { JSONNode(value: .string(rule($0.path, $0.text)), span: member.keySpan) }
+      }
+    }
+    return elements == value.elements || value.elements == nil && value.members == nil
+      ? nil : JSONNode(value: .array(elements), span: value.span)
+  }
+
+  /// Returns `rules` with the metrics that their names probably mean.
+  static func withKnownMetrics(_ rules: JSONNode) -> JSONNode {
+    let corrected = (rules.elements ?? [rules]).map { element -> JSONNode in
+      var result = element
+      if let name = element["metric"]?.string, let meant = metric(meantBy: name), meant != name {
+        result.value = (["metric": .string(meant)] + element.without("metric")).value
+      } else if let text = element.string, !text.contains("{"),
+        let sign = text.firstIndex(where: "<>=".contains)
+      {
+        result.value = .string(rule(String(text[..<sign]), String(text[sign...])))
+      }
+      return result
+    }
+    return JSONNode(value: .array(corrected), span: rules.span)
+  }
+
+  /// Returns the rule in the form of `--expect` for a `name` and a `limit` with an optional sign.
+  private static func rule(_ name: String, _ limit: String) -> String {
+    if limit == "true" {
+      let names = ScenarioSchema.invariants.map(\.name)
+      return "invariant \(names.first { letters(of: $0).contains(letters(of: name)) } ?? name)"
+    }
+    let hasSign = limit.first.map("<>=".contains) == true
+    guard let meant = metric(meantBy: name), let found = Metric.parse(meant) else {
+      return "\(name.split(separator: " ").joined(separator: " ")) \(hasSign ? "" : "<= ")\(limit)"
+    }
+    let entry = found.metric.entry
+    let statistic = found.statistic?.rawValue ?? "p99"
+    let base = found.statistic == nil ? meant : String(meant.dropLast(statistic.count + 1))
+    let figure = entry.kind == .distribution ? "\(base) \(statistic)" : base
+    return "\(figure) \(hasSign ? "" : entry.better == .higher ? ">= " : "<= ")\(limit)"
+  }
+}
