@@ -38,6 +38,8 @@ final class WrongGuessTests: XCTestCase {
         "expect: [write p99 <= 1s, syncLag p50 <= 2s]"
       ),
       ("expect: [@]", "p99 write latency < 1s", "\"client.write.latency p99 < 1s\""),
+      ("expect: [@]", "write p99 in us-east-1 < 1s", "\"write{region=us-east-1} p99 < 1s\""),
+      ("expect: [@]", "linearizable", "\"invariant client.linearizable-read\""),
       ("network: { @ }", "jitter: 5", "jitter: 5ms"),
       ("@", "jitter: 5ms", "network: { jitter: 5ms }"),
       ("@", "slo: [write p99 < 1s]", "expect: [write p99 < 1s]"),

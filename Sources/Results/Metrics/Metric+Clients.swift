@@ -176,7 +176,7 @@ extension Metric {
     meaning: "Number of service lookups that returned no endpoint. They count as successes, except "
       + "under strictLimits.")
   public static let resolveMissed: Metric = Metric(
-    .scalar, "client.resolve.emptyAfterExport", "empty lookups after an export", .count, .lower,
+    .scalar, "client.resolve.emptyAfterExport", "empty lookups after export", .count, .lower,
     [.region, .service, .kind], needs: [.lookups],
     meaning: "Number of lookups that returned no endpoint of a service that had been exported. The "
       + "label kind gives the cause.")

@@ -56,7 +56,7 @@ final class MistakeTests: XCTestCase {
       (
         "run --export yaml=x.yml x",
         "The value 'yaml=x.yml' is invalid for '--export <fmt=file>'. Valid values: json, csv, "
-          + "markdown, ndjson, openmetrics, junit, hgrm, hlog, perfetto.",
+          + "markdown, html, ndjson, openmetrics, junit, hgrm, hlog, perfetto.",
         "run", #line
       ),
     ]

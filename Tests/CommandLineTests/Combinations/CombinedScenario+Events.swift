@@ -109,6 +109,20 @@ extension CombinedScenario {
     }
   }
 
+  mutating func addServiceSteps() {
+    let refusingDesigns = ["strategy: none", "consul-wan"]
+    guard topology != .single, !refusingDesigns.contains(where: yaml.contains), draws.oneIn(2)
+    else { return }
+    let service = topology == .hub ? "pay" : draws.pick(["shop", "shop", "pay"])
+    let members = Array(regions.dropFirst(topology == .hub ? 1 : 0))
+    let exporter = draws.pick(members)
+    for number in 0..<draws.int(in: 1...6) {
+      let action = number == 0 ? "export" : draws.pick(["export", "withdraw", "resolve"])
+      let origin = number == 0 || action == "withdraw" ? exporter : draws.pick(members)
+      steps.append([drawStart(), "do: \(action)", "service: \(service)", "from: \(origin)"])
+    }
+  }
+
   private mutating func addSteps(on object: String) {
     let owner = drawRegion()
     let mayWriteAnywhere = topology == .single || topology == .hub || hasConflictRule

@@ -49,6 +49,7 @@ struct CombinedScenario {
     addFaults()
     addOperatorSteps()
     addObjectSteps()
+    addServiceSteps()
   }
 
   var yaml: String {

@@ -190,6 +190,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("lossPartsPerMillion", \.lossPartsPerMillion, 1), to("isReliable", \.isReliable, false),
         to("bytesPerSecond", \.bytesPerSecond, 1), to("isEstimated", \.isEstimated, true),
         to("source", \.source, "elsewhere"), to("window", \.window, 1),
+        to("spread", \.spread, second),
       ])
 
     check(
@@ -377,6 +378,6 @@ final class ResolvedPlanTests: XCTestCase {
         to("acceptsAnyStandby", \.acceptsAnyStandby, true),
       ],
       // These follow from the steps, the loads and the other services.
-      unseen: ["isExported", "mostReplicas", "isCreatedByStep"])
+      unseen: ["isExported", "mostReplicas", "isCreatedByStep", "isNamedBySteps"])
   }
 }

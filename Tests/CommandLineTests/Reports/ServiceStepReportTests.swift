@@ -46,6 +46,7 @@ final class ServiceStepReportTests: XCTestCase {
       "although us-east-1 withdrew it at 9 s, because of the partition",
     ]
     for words in expected { XCTAssertTrue(text.contains(words), "\(words) is not in \(text)") }
+    XCTAssertFalse(run(Self.script, "--chart", "answer").text.contains("pods missing"))
     XCTAssertEqual(run(Self.script, "--set", "steps.4.returns=absent").code, .expectationFailed)
   }
 

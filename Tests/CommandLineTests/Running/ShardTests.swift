@@ -134,10 +134,10 @@ final class ShardTests: XCTestCase {
         let formats = Export.formats
         let stage = Stage(simulator: .experiments)
         let code = stage.run(
-          ["run", scenario, "--seeds", "1..2", "--chart", "all", "--html", "\(folder)/html"]
+          ["run", scenario, "--seeds", "1..2", "--chart", "all", "--html", "\(folder)/page"]
             + formats.flatMap { ["--export", "\($0)=\(folder)/\($0)"] } + options)
         XCTAssertEqual(code, .done, stage.complained)
-        return try [stage.printed] + (["html"] + formats).map { try read("\(folder)/\($0)") }
+        return try [stage.printed] + (["page"] + formats).map { try read("\(folder)/\($0)") }
       }
       let alone = try output([])
       for shard in ["0/2", "1/2"] { _ = try output(["--keep", "\(folder)/k", "--shard", shard]) }

@@ -95,7 +95,8 @@ public enum ExpectationText {
     guard let (position, sign) = sign(in: text) else {
       findings.add(
         .badExpectation, "an expectation needs one of <, <=, > and >=", at: whole,
-        help: "for example: \(example)")
+        help: ExpectationGuess.invariant(meantBy: text).map { "write \"invariant \($0)\"" }
+          ?? "for example: \(example)")
       return nil
     }
     let value = text[text.index(position, offsetBy: sign.sign.count)...]

@@ -22,6 +22,12 @@ enum ExpectationGuess {
     return nearestName(to: name, among: Metric.allNames)
   }
 
+  static func invariant(meantBy name: String) -> String? {
+    let typed = letters(of: name)
+    let names = ScenarioSchema.invariants.map(\.name)
+    return typed.count < 8 ? nil : names.first { letters(of: $0).contains(typed) }
+  }
+
   private static func letters(of text: some StringProtocol) -> String {
     text.lowercased().filter { $0.isLetter || $0.isNumber }
   }
@@ -70,18 +76,20 @@ enum ExpectationGuess {
 
   /// Returns the rule in the form of `--expect` for a `name` and a `limit` with an optional sign.
   private static func rule(_ name: String, _ limit: String) -> String {
-    if limit == "true" {
-      let names = ScenarioSchema.invariants.map(\.name)
-      return "invariant \(names.first { letters(of: $0).contains(letters(of: name)) } ?? name)"
+    if limit == "true" { return "invariant \(invariant(meantBy: name) ?? name)" }
+    var (words, filter) = (name.split(separator: " "), "")
+    if let index = words.dropLast().firstIndex(where: { $0 == "in" || $0 == "from" }) {
+      filter = "{region=\(words[index + 1])}"
+      words.removeSubrange(index...index + 1)
     }
     let hasSign = limit.first.map("<>=".contains) == true
-    guard let meant = metric(meantBy: name), let found = Metric.parse(meant) else {
+    guard let meant = metric(meantBy: words.joined()), let found = Metric.parse(meant) else {
       return "\(name.split(separator: " ").joined(separator: " ")) \(hasSign ? "" : "<= ")\(limit)"
     }
     let entry = found.metric.entry
     let statistic = found.statistic?.rawValue ?? "p99"
     let base = found.statistic == nil ? meant : String(meant.dropLast(statistic.count + 1))
-    let figure = entry.kind == .distribution ? "\(base) \(statistic)" : base
+    let figure = entry.kind == .distribution ? "\(base)\(filter) \(statistic)" : base + filter
     return "\(figure) \(hasSign ? "" : entry.better == .higher ? ">= " : "<= ")\(limit)"
   }
 }

@@ -38,11 +38,14 @@ extension ScenarioSchema {
         "How long each member stays down between the exit of its process and its next start.")
     ]
 
+  private static let checkByRead: String =
+    "remove it, and check the effect with the \"returns\" of a later get or resolve"
+
   static let stepKeys: KeyTable<StepPlan> = KeyTable(
     "step", "a step", "An action that an operator or a user performs during the run.",
     refusals: [
       "kind": "set the action of a step with \"do\"",
-      "returns": "remove it, and check the effect with a later get or resolve",
+      "returns": checkByRead, "fails": checkByRead, "expect": checkByRead,
       "for": "set the time limit of a step with \"timeout\"",
     ],
     variants: kindsOfStep,

@@ -206,13 +206,16 @@ extension PlanBuilder {
       catalogued.first { $0.name == near }
     }
     let guess = near.map { "did you mean \(quoted($0.description))? Otherwise " } ?? ""
+    let missing = others.prefix(3).map {
+      findings.syntax.line(["between": .strings([name, regions[$0].name]), "rtt": "80ms"])
+    }
     let inMatrix = matrix == nil ? "" : "add it to the matrix, or "
     findings.add(
       .missingRoundTrip,
       "no round trip is known between \(quoted(name)) and \(names.joined(separator: ", "))\(more)",
       at: regions[region].span, related: [(regions[others[0]].span, "the other region")],
-      help: guess + inMatrix + "add a link: { \"between\": [\(quoted(name)), \(names[0])], "
-        + "\"rtt\": \"80ms\" }; \"fedsim list regions\" lists the built-in regions")
+      help: guess + inMatrix + "add a link with your round trip: \(missing.joined(separator: ", "))"
+        + "; \"fedsim list regions\" lists the built-in regions")
   }
 }
 
