@@ -106,7 +106,7 @@ extension FederationState {
     for cluster in contents.indices {
       contents[cluster] += transport.agents[cluster].settledCursors(at: revision, catalogue)
       // The cursors of other clusters name a revision that this store must have reached.
-      if contents[cluster].isEmpty, !transport.fullClusters.isEmpty {
+      if contents[cluster].isEmpty, !transport.fullClusters.isEmpty || setup.sharesServices {
         contents[cluster] = [
           .put(catalogue.cursorKey(of: cluster), MirrorCursor.watching(revision).value)
         ]

@@ -74,6 +74,17 @@ final class ServiceStepReportTests: XCTestCase {
     XCTAssertEqual(code, .done, text)
   }
 
+  /// Such a member starts with an empty store, which must have the revision of the hub's cursor.
+  func testAHubThatPushesCopiesTheFirstExportOfItsOnlyMember() throws {
+    let steps = """
+      steps:
+        - { at: 5s, do: export, service: pay, from: eu-west-1 }
+        - { at: 9s, do: put, object: flags, from: us-east-1 }
+      """
+    let settings = ["federation.strategy=hubPush", "duration=130s"]
+    XCTAssertEqual(try simulate(yaml: Self.federation + steps, settings).runs[0].violations, [])
+  }
+
   func testEmptyLookupsAreCountedAndAreAHarmOnlyAfterTheExport() throws {
     let report = try PrintedReport.of(Self.lookups)
     XCTAssertEqual(report.values(of: "client.resolve.empty").max() ?? 0, 150, accuracy: 2)
