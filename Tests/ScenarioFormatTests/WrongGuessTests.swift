@@ -40,6 +40,10 @@ final class WrongGuessTests: XCTestCase {
       ("expect: [@]", "p99 write latency < 1s", "\"client.write.latency p99 < 1s\""),
       ("expect: [@]", "write p99 in us-east-1 < 1s", "\"write{region=us-east-1} p99 < 1s\""),
       ("expect: [@]", "linearizable", "\"invariant client.linearizable-read\""),
+      (
+        "faults: [{ at: 5s, kind: regionLoss, region: us-east-1, @ }]", "durationMs: 900",
+        "for: 900ms"
+      ),
       ("network: { @ }", "jitter: 5", "jitter: 5ms"),
       ("@", "jitter: 5ms", "network: { jitter: 5ms }"),
       ("@", "slo: [write p99 < 1s]", "expect: [write p99 < 1s]"),
@@ -95,6 +99,13 @@ final class WrongGuessTests: XCTestCase {
       helps(result("etcd: { heartbeatInterval: 50ms }")).map { $0.hasSuffix(merged) }, [true])
     let stretched = helps(result("groups: [{ name: all, perRegion: 2, stretched: true }]"))
     XCTAssertEqual(stretched.map { $0.hasSuffix("{ us-east-1: 2, eu-west-1: 2 }") }, [true])
+  }
+
+  func testNothingIsOfferedForPastingWhereTheMeaningIsNotKnown() {
+    for rule in ["'< 3'", "a b c<1", "{ metric: okRatio, threshold: 99% }"] {
+      let found = helps(result("expect: [\(rule)]"))
+      XCTAssertFalse(found.isEmpty || found.contains { $0.hasPrefix("write") }, "\(found)")
+    }
   }
 
   func testTheTextForAJSONFileIsJSON() {

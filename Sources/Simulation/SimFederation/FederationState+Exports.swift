@@ -104,7 +104,12 @@ extension FederationState {
     }
     if isWithdrawn { return Blocker.withdrawnEndpoints.rawValue }
     if transport.hasSilentMember(local, engine) { return LagCause.silentMember.rawValue }
-    if plan.system.forwardsLookups { return LagCause.outage.rawValue }
+    if plan.system.forwardsLookups {
+      // Without an outage, the answer was already on its way when the export was made.
+      let link = FederationLink(origin: exporter, importer: local)
+      return (diagnosis.isInterrupted(link, transport, engine) ? LagCause.outage : .transit)
+        .rawValue
+    }
     let isShared = sharesExport(of: service, from: exporter, with: local, engine)
     return (isShared ? Blocker.endpointSync : .notShared).rawValue
   }

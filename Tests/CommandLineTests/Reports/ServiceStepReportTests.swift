@@ -50,6 +50,19 @@ final class ServiceStepReportTests: XCTestCase {
     XCTAssertEqual(run(Self.script, "--set", "steps.4.returns=absent").code, .expectationFailed)
   }
 
+  func testAnObjectAndAServiceOfOneNameAreToldApart() {
+    let rest = """
+      faults: [{ at: 4s, kind: partition, isolate: eu-west-1 }]
+      steps:
+        - { at: 5s, do: export, service: pay, from: us-east-1 }
+        - { at: 6s, do: put, object: pay, from: us-east-1 }
+        - { at: 7s, do: resolve, service: pay, from: eu-west-1 }
+      """
+    let text = run(Self.federation + rest).text
+    XCTAssertTrue(text.contains("resolve of default/pay"), text)
+    XCTAssertTrue(text.contains("although us-east-1 exported it at 5 s"), text)
+  }
+
   func testATraceFollowsAWithdrawalUntilTheStripChanges() throws {
     let trace = try XCTUnwrap(PrintedTrace.of(Self.script, ["--follow", "service", "--at", "9s"]))
     let strip = try simulate(yaml: Self.script).runs[0].services[0].strips[1]
@@ -94,6 +107,16 @@ final class ServiceStepReportTests: XCTestCase {
     let early = try PrintedReport.of(Self.lookups, ["duration=9s", "faults=[]"])
     XCTAssertEqual(early.harms, [])
     XCTAssertTrue(early.screen.contains("first export find no endpoint"), early.screen)
+  }
+
+  func testAForwardedLookupThatJustMissesAnExportBlamesNoOutage() throws {
+    let settings = [
+      #"federation={"preset": "consul-wan", "nameTTL": "0s"}"#, "faults=[]", "rate=100/s",
+      "duration=11s",
+    ]
+    let report = try PrintedReport.of(Self.lookups, settings)
+    XCTAssertTrue(
+      report.findings.joined().contains("no endpoint, because of round trips"), report.answer)
   }
 
   func testAnEmptyLookupIsNoSuccessUnderStrictLimits() {

@@ -20,7 +20,10 @@ struct ObjectChart {
   func blocks(ofFirst count: Int? = nil) -> [ReportBlock] {
     let shown = objects.prefix(count ?? .max)
     let panels = shown.flatMap { self.panels(of: $0, isComplete: count == nil) }
-    let services = shown.flatMap { service in runs.compactMap { $0.panel(ofService: service) } }
+    let named = runs.flatMap(\.run.services).filter { !$0.requests.isEmpty }.map(\.name)
+    let services = shown.filter(named.contains).flatMap { service in
+      runs.compactMap { $0.panel(ofService: service) }
+    }
     return StripChart(subject: .objects, runs: runs, frame: frame).blocks(of: panels)
       + StripChart(subject: .services, runs: runs, frame: frame).blocks(of: services)
   }

@@ -60,10 +60,10 @@ package struct ScorecardTable {
     }
   }
 
-  /// Whether the only requests are lookups that take no time, because their nodes have the answer.
+  /// Whether the only requests are lookups, most of which take no time.
   var hasOnlyInstantLookups: Bool {
     latencies.map(\.measured?.quantity) == [.lookup]
-      && cards.allSatisfy { $0[latencies[0]]?.value ?? 0 == 0 }
+      && cards.compactMap { $0[latencies[0]] }.allSatisfy { $0.value == 0 }
   }
 
   /// Returns whether another row shows the failures of `row` in every design that has any.

@@ -150,10 +150,8 @@ public enum ExpectationText {
         limit == nil
         ? "a figure must have the form METRIC [STATISTIC]"
         : "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT"
-      let meant = ExpectationGuess.withKnownMetrics(.string(text)).elements?.first?.string
-      let help =
-        meant != text
-        ? "write \(quoted(meant ?? ""))" : "for example: \(limit == nil ? figureExample : example)"
+      let meant = ExpectationGuess.rule(meantBy: text).map { "write \(quoted($0))" }
+      let help = meant ?? "for example: \(limit == nil ? figureExample : example)"
       findings.add(.badExpectation, form, at: whole, help: help)
       return nil
     }

@@ -46,7 +46,7 @@ enum CommonWords {
     "id": "name",
     "returns": "expect expected expects result",
     "stat": "percentile statistic",
-    "below": "lt under lessthan threshold limit",
+    "below": "lt under lessthan",
     "atMost": "max lte",
     "above": "gt over",
     "atLeast": "min gte",
@@ -87,10 +87,10 @@ enum CommonWords {
   {
     let letters = word.lowercased().filter { $0 != "_" && $0 != "-" }
     // A key such as `latencyMs` has its unit in its name.
-    let forms = [letters[...], letters.dropLast(letters.hasSuffix("ms") ? 2 : 0)]
-    return table.filter { name, words in
-      forms[1] != forms[0] && forms[1] == name
-        || words.split(separator: " ").contains(where: forms.contains)
+    let stem = letters.hasSuffix("ms") ? String(letters.dropLast(2)) : nil
+    return table.filter { name, list in
+      let words = list.split(separator: " ").map(String.init)
+      return name == stem || words.contains { $0 == letters || $0 == stem }
     }.map(\.key)
   }
 }

@@ -44,17 +44,20 @@ enum ExpectationGuess {
   /// Returns the list for `expect` that `value` means if its keys are metrics, as in
   /// `writeP99: < 100ms`, or if it is a single expectation; nil if it has the right shape.
   static func list(for value: JSONNode) -> JSONNode? {
+    guard value.elements != nil || value.members != nil else { return nil }
     let elements = (value.elements ?? [value]).flatMap { element -> [JSONNode] in
       let members = element.members ?? []
       guard !members.isEmpty,
         members.allSatisfy({ ScenarioSchema.expectation.field($0.key) == nil })
       else { return [element] }
       return members.flatMap { member in
-        let limits = member.value.leaves(at: member.key)
-        return limits.map { JSONNode(value: .string(rule($0.path, $0.text)), span: member.keySpan) }
+        member.value.leaves(at: member.key).map { name, limit in
+          let text = rule(name, limit) ?? "\(name) \(signed(limit, byDefault: "<="))"
+          return JSONNode(value: .string(text), span: member.keySpan)
+        }
       }
     }
-    return elements == value.elements || value.elements == nil && value.members == nil
+    return elements == value.elements
       ? nil : JSONNode(value: .array(elements), span: value.span)
   }
 
@@ -64,32 +67,39 @@ enum ExpectationGuess {
       var result = element
       if let name = element["metric"]?.string, let meant = metric(meantBy: name), meant != name {
         result.value = (["metric": .string(meant)] + element.without("metric")).value
-      } else if let text = element.string, !text.contains("{"),
-        let sign = text.firstIndex(where: "<>=".contains)
-      {
-        result.value = .string(rule(String(text[..<sign]), String(text[sign...])))
+      } else if let meant = element.string.flatMap(rule(meantBy:)) {
+        result.value = .string(meant)
       }
       return result
     }
     return JSONNode(value: .array(corrected), span: rules.span)
   }
 
+  /// Returns the rule that `text` probably means; nil if its metric is not known.
+  static func rule(meantBy text: String) -> String? {
+    guard !text.contains("{"), let sign = text.firstIndex(where: "<>=".contains) else { return nil }
+    return rule(String(text[..<sign]), String(text[sign...]))
+  }
+
+  private static func signed(_ limit: String, byDefault sign: String) -> String {
+    limit.first.map("<>=".contains) == true ? limit : "\(sign) \(limit)"
+  }
+
   /// Returns the rule in the form of `--expect` for a `name` and a `limit` with an optional sign.
-  private static func rule(_ name: String, _ limit: String) -> String {
+  private static func rule(_ name: String, _ limit: String) -> String? {
     if limit == "true" { return "invariant \(invariant(meantBy: name) ?? name)" }
     var (words, filter) = (name.split(separator: " "), "")
     if let index = words.dropLast().firstIndex(where: { $0 == "in" || $0 == "from" }) {
       filter = "{region=\(words[index + 1])}"
       words.removeSubrange(index...index + 1)
     }
-    let hasSign = limit.first.map("<>=".contains) == true
     guard let meant = metric(meantBy: words.joined()), let found = Metric.parse(meant) else {
-      return "\(name.split(separator: " ").joined(separator: " ")) \(hasSign ? "" : "<= ")\(limit)"
+      return nil
     }
     let entry = found.metric.entry
     let statistic = found.statistic?.rawValue ?? "p99"
     let base = found.statistic == nil ? meant : String(meant.dropLast(statistic.count + 1))
     let figure = entry.kind == .distribution ? "\(base)\(filter) \(statistic)" : base + filter
-    return "\(figure) \(hasSign ? "" : entry.better == .higher ? ">= " : "<= ")\(limit)"
+    return "\(figure) \(signed(limit, byDefault: entry.better == .higher ? ">=" : "<="))"
   }
 }

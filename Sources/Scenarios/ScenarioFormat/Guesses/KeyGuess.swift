@@ -114,7 +114,8 @@ struct KeyGuess {
     let meanings = isKubernetes ? ["kubernetes"] : CommonWords.keys(meantBy: member.key)
     for case let field? in meanings.map(field) where node[field.key] == nil {
       var value =
-        values.reshaped(member.value, for: field) ?? values.withUnit(member.value, for: field)
+        values.reshaped(member.value, for: field)
+        ?? values.withUnit(member.value, for: field, writtenAs: member.key)
       if field.key == "links" { value = values.inBothDirections(value) }
       if field.key == "expect" { value = ExpectationGuess.withKnownMetrics(value) }
       guard field.type.fits(field.withCurrentName(value)) else { continue }

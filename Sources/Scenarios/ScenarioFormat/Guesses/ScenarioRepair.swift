@@ -55,7 +55,7 @@ struct ScenarioRepair {
 
   private mutating func repairValue(of key: String, in guess: inout KeyGuess, isQuoted: Bool) {
     guard var value = guess.node[key], let field = guess.field(key) else { return }
-    if isQuoted { value = values.withUnit(value, for: field) }
+    if isQuoted { value = values.withUnit(value, for: field, writtenAs: key) }
     guess.set(key, to: repaired(value, as: field.type, isQuoted: isQuoted))
   }
 

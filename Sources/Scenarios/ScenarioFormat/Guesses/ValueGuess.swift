@@ -46,9 +46,10 @@ struct ValueGuess {
   }
 
   /// Returns `value` with the likely unit if it is a bare number, and `field` takes a duration.
-  func withUnit(_ value: JSONNode, for field: SchemaField) -> JSONNode {
+  func withUnit(_ value: JSONNode, for field: SchemaField, writtenAs key: String) -> JSONNode {
     guard case .number(let digits) = value.value, case .duration = field.type else { return value }
-    let unit = ["at", "for", "duration", "every"].contains(field.key) ? "s" : "ms"
+    let isLong = ["at", "for", "duration", "every", "listEvery"].contains(field.key)
+    let unit = isLong && !key.lowercased().hasSuffix("ms") ? "s" : "ms"
     return JSONNode(value: .string(digits + unit), span: value.span)
   }
 

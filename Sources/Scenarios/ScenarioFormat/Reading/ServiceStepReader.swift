@@ -116,7 +116,9 @@ struct ServiceStepReader {
       let exporters = services[service].backends.map { quoted(layout.groups[$0.group].name) }
       findings.add(
         .unknownReference, "\(quoted(client.name)) never exports \(quoted(request.subject))",
-        at: view.caret("from"), help: "withdraw it from \(alternatives(exporters))")
+        at: view.caret("from"),
+        help: exporters.isEmpty
+          ? "add a step \"export\" before it" : "withdraw it from \(alternatives(exporters))")
       return nil
     }
     if action == .export { request.endpoints = view.integer("endpoints") ?? 1 }

@@ -175,7 +175,9 @@ struct DiscoveryObserver: Sendable {
   func histories(_ plan: Plan, requests: [ObjectHistory.Request]) -> [ObjectHistory] {
     services.map { service in
       let own = plan.services[service]
-      let hasNamesake = own.isNamedBySteps && plan.services.count { $0.name == own.name } > 1
+      // Reports tell the objects and services of steps apart by their names.
+      let allNames = plan.services.map(\.name) + plan.namedObjects.map(\.text)
+      let hasNamesake = own.isNamedBySteps && allNames.count { $0 == own.name } > 1
       var history = ObjectHistory(name: hasNamesake ? "\(own.namespace)/\(own.name)" : own.name)
       history.requests = requests.filter { plan.steps[$0.step].request?.service == service }
         .map { lookups[$0.step] ?? $0 }
