@@ -53,7 +53,10 @@ struct SlotTable: Sendable {
     var order: [Int]?
 
     mutating func next() -> Int? {
-      guard let first = range.popFirst() else { return nil }
+      // `popFirst` is generic, and takes ten times as long in a debug build.
+      let (first, end) = (range.lowerBound, range.upperBound)
+      guard first < end else { return nil }
+      range = unsafe Range(uncheckedBounds: (first + 1, end))
       return order?[first] ?? first
     }
   }

@@ -29,7 +29,7 @@ public struct Store: Sendable {
   public var options: StoreOptions { state.options }
   /// Revision of the last change; 1 when empty (etcd mvcc).
   public internal(set) var revision: Revision {
-    get { state.revision }
+    get { _state.wrappedValue.revision }
     set { state.revision = newValue }
   }
   /// The revision up to which, inclusive, superseded versions are gone here.
@@ -60,7 +60,7 @@ public struct Store: Sendable {
   }
   /// The alarms that are raised, in the order of kind and member.
   public internal(set) var alarms: [StoreAlarm] {
-    @inline(__always) _read { yield state.alarms }
+    @inline(__always) _read { yield _state.wrappedValue.alarms }
     @inline(__always) _modify { yield &state.alarms }
   }
   /// Sessions of clients, an extension: etcd has none.
@@ -90,7 +90,7 @@ public struct Store: Sendable {
   }
 
   var slots: SlotTable {
-    @inline(__always) _read { yield state.slots }
+    @inline(__always) _read { yield _state.wrappedValue.slots }
     @inline(__always) _modify { yield &state.slots }
   }
   var log: VersionLog {

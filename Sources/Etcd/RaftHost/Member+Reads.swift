@@ -22,8 +22,10 @@ extension Member {
   }
 
   private var isSingleVoterBeforeItsFirstCommit: Bool {
-    node.isLeader && node.term(at: node.commit) != node.term
-      && node.configuration.confState.voters == [id]
+    mutating get {
+      node.isLeader && node.term(at: node.commit) != node.term
+        && node.configuration.confState.voters == [id]
+    }
   }
 
   /// Whether this member is a new leader that drops ReadIndex requests, as old releases did.

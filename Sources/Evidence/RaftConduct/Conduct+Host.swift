@@ -26,9 +26,9 @@ struct UnsentMessages: Sendable {
 
   /// False if nobody asked for it.
   mutating func remove(_ message: Message) -> Bool {
-    guard let place = (first..<owed.count).first(where: { owed[$0].message == message }) else {
-      return false
-    }
+    var place = first
+    while place < owed.count, owed[place].message != message { place += 1 }
+    guard place < owed.count else { return false }
     if place == first { first += 1 } else { owed.remove(at: place) }
     if first == owed.count {
       owed.removeAll(keepingCapacity: true)
@@ -55,20 +55,17 @@ extension Conduct {
     at now: SimTime
   ) {
     var isTaken = input == nil
-    for place in notes.indices {
+    // A debug build takes several times as long for a loop over a range.
+    var place = 0
+    while place < notes.count {
       if let input, !isTaken { isTaken = notes[place].step.takes(input) }
       judge(inPlace: &notes[place], at: now)
+      place += 1
     }
     if !notes.isEmpty { judgeMembers(in: node) }
     guard breach == nil else { return }
-    for place in sent.indices where sent[place].message.type != .snapshot {
-      if !outbox.remove(sent[place].message), !due.options.asyncStorageWrites {
-        breach = Misconduct(
-          .answer, site: "host/unasked",
-          "the server sent \(sent[place].message.text), which Raft did not produce")
-        return
-      }
-    }
+    if !sent.isEmpty { judge(sent: sent) }
+    guard breach == nil else { return }
     if let late = outbox.late {
       breach = Misconduct(
         .answer, site: "host/unsent", "the server did not send \(late.text), which Raft produced")
@@ -80,6 +77,18 @@ extension Conduct {
 }
 
 extension Conduct {
+  /// Checks that the host has sent only messages that the core produced.
+  private mutating func judge(sent: [MemberOutput.Outgoing]) {
+    for outgoing in sent where outgoing.message.type != .snapshot {
+      if !outbox.remove(outgoing.message), !due.options.asyncStorageWrites {
+        breach = Misconduct(
+          .answer, site: "host/unasked",
+          "the server sent \(outgoing.message.text), which Raft did not produce")
+        return
+      }
+    }
+  }
+
   /// Notes are large, and one that is only borrowed from an array is copied.
   @inline(__always) private mutating func judge(inPlace note: inout CoreNote, at now: SimTime) {
     judge(note, at: now)

@@ -25,16 +25,19 @@ extension Conduct {
   /// The core hands out work: all that is due, and nothing else.
   mutating func take(_ ready: Ready) {
     books.applying = max(books.applying, due.applied)
-    breach = flawInWrites(ready) ?? flawInCommitted(ready) ?? flawInWords(ready)
+    // These checks are mutating only because a debug build would otherwise copy the whole model.
+    breach = flawInWrites(ready)
+    if breach == nil { breach = flawInCommitted(ready) }
+    if breach == nil { breach = flawInWords(ready) }
     (books.term, books.vote, books.commit) = (due.term, due.vote, due.commit)
     books.applying = ready.committedEntries.last?.index ?? books.applying
     due.isIncomingNew = false
     outbox.take(ready)
     if due.options.asyncStorageWrites { outbox.finish() }
     if due.said.contains(where: { $0.message.type == .timeoutNow }) { leases.endedIn = due.term }
-    for state in ready.readStates { readIndexes.append(state.index) }
+    if !ready.readStates.isEmpty { readIndexes += ready.readStates.map(\.index) }
     due.unwritten = due.log.lastIndex + 1
-    due.reads.answers.removeAll()
+    due.reads.answers.empty()
     due.said.empty()
     due.promised.empty()
     swap(&books.toSelf, &due.toSelf)
@@ -57,7 +60,7 @@ extension Conduct {
   }
 
   /// Raft figure 2: term, vote and log must be durable before anybody is answered.
-  private func flawInWrites(_ ready: Ready) -> Misconduct? {
+  private mutating func flawInWrites(_ ready: Ready) -> Misconduct? {
     let isPromise = due.term != books.term || due.vote != books.vote
     let state = HardState(term: due.term, vote: due.vote, commit: due.commit)
     if ready.hardState != (isPromise || due.commit != books.commit ? state : nil) {
@@ -93,7 +96,7 @@ extension Conduct {
   }
 
   /// Returns a breach unless committed entries are handed out once, in order, without delay.
-  private func flawInCommitted(_ ready: Ready) -> Misconduct? {
+  private mutating func flawInCommitted(_ ready: Ready) -> Misconduct? {
     let (entries, before) = (ready.committedEntries, books.applying)
     let isLate = due.commit > before && due.incoming == 0 && !due.options.asyncStorageWrites
     let isRight =
@@ -110,7 +113,7 @@ extension Conduct {
     )
   }
 
-  private func flawInWords(_ ready: Ready) -> Misconduct? {
+  private mutating func flawInWords(_ ready: Ready) -> Misconduct? {
     if ready.readStates != due.reads.answers {
       return Misconduct(
         .answer, site: "Ready/reads",
@@ -119,13 +122,13 @@ extension Conduct {
       )
     }
     guard due.options.asyncStorageWrites else {
-      return flaw(in: ready.messages, due.said)
-        ?? flaw(in: ready.messagesAfterPersist, due.promised)
+      if let flaw = Self.flaw(in: ready.messages, due.said) { return flaw }
+      return Self.flaw(in: ready.messagesAfterPersist, due.promised)
     }
     let responses = ready.messages.first { $0.to == .appendThread }?.responses ?? []
-    return flawInReceipt(responses.last, ready) ?? flaw(
+    return flawInReceipt(responses.last, ready) ?? Self.flaw(
       in: ready.messages.filter { !$0.isForStorageThread }, due.said)
-      ?? flaw(in: responses.filter { $0.type != .storageAppendResponse }, due.promised)
+      ?? Self.flaw(in: responses.filter { $0.type != .storageAppendResponse }, due.promised)
   }
 
   /// Returns a breach unless the response of the append thread names the end of the log: the term
@@ -147,21 +150,19 @@ extension Conduct {
     )
   }
 
-  private func flaw(in said: [Message], _ due: [Due]) -> Misconduct? {
-    if said.count == due.count, said.indices.allSatisfy({ due[$0].isMet(by: said[$0]) }) {
-      return nil
+  private static func flaw(in said: [Message], _ due: [Due]) -> Misconduct? {
+    var matched = 0
+    while matched < said.count, matched < due.count, due[matched].isMet(by: said[matched]) {
+      matched += 1
     }
-    for place in 0..<max(said.count, due.count) {
-      let found = place < said.count ? said[place] : nil
-      let wanted = place < due.count ? due[place] : nil
-      if let found, let wanted, wanted.isMet(by: found) { continue }
-      let type = found?.type ?? wanted?.message.type ?? .hup
-      let isFlow = type == .append || type == .snapshot || type == .heartbeat
-      return Misconduct(
-        isFlow ? .flow : .answer, site: "says \(type.text)",
-        "it sent \(found?.text ?? "nothing"); expected \(wanted?.text ?? "nothing")")
-    }
-    return nil
+    if matched == said.count, matched == due.count { return nil }
+    let found = matched < said.count ? said[matched] : nil
+    let wanted = matched < due.count ? due[matched] : nil
+    let type = found?.type ?? wanted?.message.type ?? .hup
+    let isFlow = type == .append || type == .snapshot || type == .heartbeat
+    return Misconduct(
+      isFlow ? .flow : .answer, site: "says \(type.text)",
+      "it sent \(found?.text ?? "nothing"); expected \(wanted?.text ?? "nothing")")
   }
 }
 

@@ -51,7 +51,7 @@ public struct Conduct: Sendable {
   mutating func judgeMembers(in node: RawNode) {
     guard breach == nil, hasStarted else { return }
     let changes = (node.configurationChanges, due.memberChanges)
-    if changes != agreed {
+    if changes.0 != agreed.found || changes.1 != agreed.due {
       agreed = changes
       let found = node.configuration.confState
       if !found.isEquivalent(to: due.members) {
@@ -107,7 +107,7 @@ public struct Conduct: Sendable {
 extension PlainRaft {
   /// Returns the state that the member's core must have, if it has drawn an election timeout of
   /// `patience` ticks.
-  fileprivate func state(patience: Int) -> CoreState {
+  fileprivate mutating func state(patience: Int) -> CoreState {
     CoreState(
       term: term, vote: vote, lead: lead, role: role, commit: commit, lastIndex: log.lastIndex,
       firstUnstable: unstable, leadTransferee: transferee, pendingConfIndex: barrier,

@@ -104,14 +104,14 @@ struct PlainRaft: Sendable {
   mutating func say(_ message: Message, count: Int = 0, lastTerm: Term = 0) {
     var due = Due(message)
     (due.count, due.lastTerm) = (count, lastTerm)
-    if message.from == .none { due.message.from = id }
+    if message.from == .none { due.message.from = options.id }
     switch message.type {
     case .vote, .voteResponse, .preVote, .preVoteResponse, .propose, .readIndex: break
     default: due.message.term = term
     }
     switch message.type {
     case .appendResponse, .voteResponse, .preVoteResponse:
-      if message.to == id, !options.asyncStorageWrites {
+      if message.to == options.id, !options.asyncStorageWrites {
         toSelf.append(due.message)
       } else {
         promised.append(due)

@@ -6,15 +6,27 @@ import FedsimSimKernel
 struct DeliveryFilter: Sendable {
   private var seen: [(sender: NodeID, life: UInt32, number: UInt64)] = []
   /// The lives of the others that were heard of.
-  private var lives: [(node: NodeID, life: UInt32, heard: SimTime?)] = []
+  private var lives: [PeerLife] = []
+  /// The index in `lives` of each node, by its own index.
+  private var places: [Int?] = []
   /// The tick at which each was heard last, by its index; -1 for never.
   private var last: [Int] = []
 
+  private struct PeerLife {
+    var node: NodeID
+    var life: UInt32
+    var heard: SimTime?
+  }
+
   mutating func heard(_ life: UInt32, from node: NodeID, at now: SimTime, tick: Int) {
-    while last.count <= node.index { last.append(-1) }
+    while last.count <= node.index {
+      last.append(-1)
+      places.append(nil)
+    }
     last[node.index] = tick
-    guard let place = lives.firstIndex(where: { $0.node == node }) else {
-      return lives.append((node, life, now))
+    guard let place = places[node.index] else {
+      places[node.index] = lives.count
+      return lives.append(PeerLife(node: node, life: life, heard: now))
     }
     lives[place].life = max(lives[place].life, life)
     lives[place].heard = now
@@ -37,7 +49,10 @@ struct DeliveryFilter: Sendable {
   /// Whether `node` was heard, and its silence was not told since.
   func isHeard(_ node: NodeID) -> Bool { lives.contains { $0.node == node && $0.heard != nil } }
 
-  func life(of node: NodeID) -> UInt32? { lives.first { $0.node == node }?.life }
+  func life(of node: NodeID) -> UInt32? {
+    guard node.index < places.count, let place = places[node.index] else { return nil }
+    return lives[place].life
+  }
 
   mutating func isFirst(_ payload: RaftPayload, from sender: NodeID, to life: UInt32) -> Bool {
     guard payload.peerLife == life else { return false }

@@ -75,6 +75,19 @@ extension NodeIO<RaftPayload> {
   }
 }
 
+extension RaftUnderTest {
+  /// Marks the requests that the member has refused in this step.
+  mutating func markRefusals(_ io: inout NodeIO<RaftPayload>) {
+    for answer in output.membership where answer.problem != nil { io.mark(.changeRefused) }
+    for refusal in output.refusals where refusal.reason == .proposalDropped {
+      io.mark(.proposalDropped)
+    }
+    for refusal in output.refusals where refusal.reason == .tooManyRequests {
+      io.mark(.applyOverrun)
+    }
+  }
+}
+
 /// Sees marks in how a member changes from one event to the next.
 struct MarkWatch: Sendable {
   private var configuration: NodeConfiguration
@@ -92,7 +105,7 @@ struct MarkWatch: Sendable {
   }
 
   mutating func observe(
-    _ member: inout Member, acting: NodeConfiguration, _ output: MemberOutput,
+    _ member: inout Member, acting: NodeConfiguration, lastIndex: UInt64,
     _ io: inout NodeIO<RaftPayload>
   ) {
     if acting != configuration { compare(acting, &io) }
@@ -109,14 +122,7 @@ struct MarkWatch: Sendable {
       // After one of another member the log begins beyond its former end.
       if member.node.firstIndex > 1, member.node.firstIndex <= last + 1 { io.mark(.logCompacted) }
     }
-    last = member.node.lastIndex
-    for answer in output.membership where answer.problem != nil { io.mark(.changeRefused) }
-    for refusal in output.refusals where refusal.reason == .proposalDropped {
-      io.mark(.proposalDropped)
-    }
-    for refusal in output.refusals where refusal.reason == .tooManyRequests {
-      io.mark(.applyOverrun)
-    }
+    last = LogIndex(lastIndex)
   }
 
   private mutating func compare(_ acting: NodeConfiguration, _ io: inout NodeIO<RaftPayload>) {

@@ -117,6 +117,15 @@ extension RaftUnderTest {
       books: &books, output: &output)
   }
 
+  /// Whether the member has responded to a request, or has changed its role, after which the mutant
+  /// `refusesWhatIsUnderway` does.
+  var hasResponses: Bool {
+    mutating get {
+      output.writes.count + output.reads.count + output.refusals.count + output.membership.count
+        + output.roleChanges.count > 0
+    }
+  }
+
   /// Answers whom the member has answered.
   mutating func answer(_ io: inout NodeIO<RaftPayload>) {
     if options.hostMutations.contains(.refusesWhatIsUnderway) {

@@ -247,7 +247,7 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
 
   /// A leader's connection to whoever was not heard for half an election timeout is broken.
   private mutating func reportSilence(_ now: SimTime) {
-    guard member.isLeader else { return }
+    guard member.isUp, member.node.isLeader else { return }
     while let silent = deliveries.takeSilent(since: now - options.electionTimeout / 2) {
       member.reportUnreachable(silent.member, at: now, books: &books, output: &output)
     }
@@ -281,45 +281,65 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
 
   // MARK: What follows
 
-  /// Does what the member asked for, and tells the checks.
+  /// Does what the member asked for, and tells the checks. Most steps are heartbeats with little to
+  /// do. A debug build pays for all temporaries of a function, so each part has one of its own.
   private mutating func finish(
     after input: Conduct.Input?, _ io: inout NodeIO<RaftPayload>
   ) {
-    var hasInstalled = false
-    probe = look(at: io.now)
+    let current = look(at: io.now)
+    probe = current
     if options.isJudged { judgeConduct(after: input, &io) }
     told.observe(&member, output.applied, incoming, &io)
-    if !output.roleChanges.isEmpty { told.observe(output, of: &member, &io) }
-    marks.observe(&member, acting: told.configuration, output, &io)
+    if !output.roleChanges.isEmpty { told.observe(output.roleChanges, of: &member, &io) }
+    marks.observe(&member, acting: told.configuration, lastIndex: current.lastIndex, &io)
+    if !output.membership.isEmpty || !output.refusals.isEmpty { markRefusals(&io) }
     probe?.hasUnappliedConfiguration = told.hasConfiguration(after: member.replayedIndex)
-    if let installed = told.takeInstalled(&member, incoming) {
-      files.installed(installed, &io)
-      incoming.removeAll { $0.state.applied <= installed.index }
-      storeBooks.watchers.restored(member)
-      hasInstalled = true
-    }
-    tellStore(&io)
+    let hasInstalled = told.installing != nil && finishInstalling(&io)
+    if hasStoreChanges { tellStore(&io) }
     if !output.applied.isEmpty { recordStoreLimitCoverage(&io) }
     if hasInstalled { tellContent(&io) }
-    if let failure = member.failure {
-      isStopped = true
-      // As etcd does where a log is shorter than a leader knows it to be (etcd issue 10166).
-      if hasLostFiles { return io.halt(failure) }
-      return io.panic(failure.filter { !$0.isNumber }, failure)
-    }
-    answer(&io)
-    for message in output.messages { send(message, &io) }
+    if let failure = member.failure { return stop(after: failure, &io) }
+    if hasResponses { answer(&io) }
+    if !output.messages.isEmpty { sendMessages(&io) }
     if output.sync != nil { persist(&io) }
-    for append in output.appends { persist(append, &io) }
-    let marker = told.takeOwnSnapshot(&member, &io)
-    if let marker {
-      files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
-    }
+    if !output.appends.isEmpty { persistAppends(&io) }
+    let snapshot = member.node.snapshotIndex > told.ownSnapshot ? persistOwnSnapshot(&io) : nil
     setTimers(&io)
     if hasPendingWork { reportIfIdle(&io) }
     checkReads(isTick: input == .tick, &io)
     checkForwarding(&io)
-    checkLogRetention(snapshot: marker?.index, &io)
+    checkLogRetention(snapshot: snapshot, &io)
+  }
+
+  /// Returns whether a received snapshot has come into place, and then writes it to the files.
+  private mutating func finishInstalling(_ io: inout NodeIO<RaftPayload>) -> Bool {
+    guard let installed = told.takeInstalled(&member, incoming) else { return false }
+    files.installed(installed, &io)
+    incoming.removeAll { $0.state.applied <= installed.index }
+    storeBooks.watchers.restored(member)
+    return true
+  }
+
+  private mutating func stop(after failure: String, _ io: inout NodeIO<RaftPayload>) {
+    isStopped = true
+    // As etcd does where a log is shorter than a leader knows it to be (etcd issue 10166).
+    if hasLostFiles { return io.halt(failure) }
+    io.panic(failure.filter { !$0.isNumber }, failure)
+  }
+
+  private mutating func sendMessages(_ io: inout NodeIO<RaftPayload>) {
+    for message in output.messages { send(message, &io) }
+  }
+
+  private mutating func persistAppends(_ io: inout NodeIO<RaftPayload>) {
+    for append in output.appends { persist(append, &io) }
+  }
+
+  /// Writes the snapshot that the member has just taken, and returns its index.
+  private mutating func persistOwnSnapshot(_ io: inout NodeIO<RaftPayload>) -> LogIndex? {
+    guard let marker = told.takeOwnSnapshot(&member, &io) else { return nil }
+    files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
+    return marker.index
   }
 
   private mutating func persist(_ io: inout NodeIO<RaftPayload>) {

@@ -22,9 +22,9 @@ struct ToldState: Sendable {
   private var proposed = NodeConfiguration(voters: NodeSet())
   /// Indexes of the configuration changes in the log, ascending.
   private var changes: [LogIndex] = []
-  private var ownSnapshot: LogIndex
+  private(set) var ownSnapshot: LogIndex
   /// A snapshot that is in the log, but not in place.
-  private var installing: LogIndex?
+  private(set) var installing: LogIndex?
   /// All that the state machine has applied, in order from the first entry.
   private(set) var journal: [Entry]
   private let recovered: (state: HardState, last: EntryID, isNew: Bool)
@@ -34,6 +34,7 @@ struct ToldState: Sendable {
     log = storage.entries
     base = storage.base
     durable = storage.entries.last?.id ?? storage.base
+    last = durable
     hardState = storage.hardState
     applied = start.applied.last?.index ?? 0
     journal = start.applied
@@ -43,7 +44,8 @@ struct ToldState: Sendable {
     changes = storage.entries.filter(\.kind.isConfChange).map(\.index)
   }
 
-  private var last: EntryID { log.last?.id ?? base }
+  /// The last entry of `log`, or else `base`.
+  private var last: EntryID
 
   private func term(at index: LogIndex) -> Term? {
     if index == base.index { return base.term }
@@ -52,8 +54,8 @@ struct ToldState: Sendable {
   }
 
   /// Whether its log holds a change of the configuration after `applied`.
-  func hasConfiguration(after applied: LogIndex) -> Bool {
-    changes.last.map { $0 > applied } ?? false
+  mutating func hasConfiguration(after applied: LogIndex) -> Bool {
+    changes.count > 0 && changes[changes.count - 1] > applied
   }
 
   /// The first such change, if it is no later than `last`.
@@ -88,8 +90,20 @@ struct ToldState: Sendable {
     _ member: inout Member, _ news: [MemberOutput.AppliedEntry], _ incoming: [IncomingSnapshot],
     _ io: inout NodeIO<RaftPayload>
   ) {
-    tellLog(&member, incoming, &io)
+    if member.node.last != last { tellLog(&member, incoming, &io) }
     tellDurable(&member, &io)
+    if member.node.configurationChanges == acting {
+      tellCommit(member.node.commit, &member, &io)
+      if member.appliedIndex > applied { tellApplied(&member, news, &io) }
+    } else {
+      observeConfigurationChange(&member, news, &io)
+    }
+  }
+
+  /// Reports the commits and applied entries of an event that may have changed the configuration.
+  private mutating func observeConfigurationChange(
+    _ member: inout Member, _ news: [MemberOutput.AppliedEntry], _ io: inout NodeIO<RaftPayload>
+  ) {
     let before = configuration
     let isChanged = takeActing(member.node)
     if isChanged { checkRoster(of: &member, since: before, &io) }
@@ -122,7 +136,6 @@ struct ToldState: Sendable {
 
   /// Whether the member acts by another configuration than it was told of last.
   private mutating func takeActing(_ node: RawNode) -> Bool {
-    guard node.configurationChanges != acting else { return false }
     acting = node.configurationChanges
     let before = configuration
     configuration = NodeConfiguration(node.configuration)
@@ -148,7 +161,6 @@ struct ToldState: Sendable {
   ) {
     let node = member.node
     let old = last
-    if node.last == old { return }
     let end = node.lastIndex
     let floor = LogIndex(node.firstIndex.rawValue - 1)
     var common = min(end, old.index)
@@ -163,6 +175,7 @@ struct ToldState: Sendable {
       io.note(.truncated(from: common.rawValue + 1))
       io.mark(.conflictTruncated)
       log.removeLast(old.index.distance(from: common))
+      last = log.last?.id ?? base
       while let change = changes.last, change > common {
         changes.removeLast()
         proposed = configuration
@@ -176,6 +189,7 @@ struct ToldState: Sendable {
         tellCommit(min(node.commit, index - 1), &member, &io)
       }
       log.append(entry)
+      last = entry.id
       io.note(
         .appended(index: index.rawValue, term: entry.term.rawValue, digest: entry.digest))
       if entry.kind.isConfChange {
@@ -196,7 +210,7 @@ struct ToldState: Sendable {
     let state = incoming.first { $0.state.applied == snapshot.index }?.state
     log.removeAll()
     changes.removeAll()
-    base = snapshot
+    (base, last) = (snapshot, snapshot)
     commit = max(commit, snapshot.index)
     installing = snapshot.index
     io.mark(.snapshotInstalled)
@@ -282,9 +296,9 @@ struct ToldState: Sendable {
 
   /// Elections that the member began.
   func observe(
-    _ output: MemberOutput, of member: inout Member, _ io: inout NodeIO<RaftPayload>
+    _ changes: [MemberOutput.RoleChange], of member: inout Member, _ io: inout NodeIO<RaftPayload>
   ) {
-    for change in output.roleChanges {
+    for change in changes {
       switch change {
       case .candidate(let term): tellCampaign(term, isPreVote: false, &member, &io)
       case .preCandidate(let term): tellCampaign(term, isPreVote: true, &member, &io)

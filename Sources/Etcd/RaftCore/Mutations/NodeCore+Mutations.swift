@@ -3,7 +3,7 @@
 extension NodeCore {
   /// Whether any mutation is enabled for this node.
   @inline(__always)
-  var hasMutations: Bool { mutating get { !raft.options.mutations.isEmpty } }
+  var hasMutations: Bool { mutating get { raft.options.mutations.rawValue != 0 } }
 
   mutating func stepWithMutations(_ message: Message) throws(StepError) {
     let mutator = RaftMutator(raft)

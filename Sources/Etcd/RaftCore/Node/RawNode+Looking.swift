@@ -43,19 +43,29 @@ extension RawNode {
   public var firstIndex: LogIndex { unsafe box.core.raft.log.firstIndex }
 
   /// Last index of the log, durable or not.
-  public var lastIndex: LogIndex { unsafe box.core.raft.log.lastIndex }
+  public var lastIndex: LogIndex {
+    // Without a copy of the log, in most cases.
+    guard unsafe box.core.raft.log.unstable.entries.count == 0,
+      unsafe box.core.raft.log.unstable.snapshot == nil
+    else { return unsafe box.core.raft.log.lastIndex }
+    let count = unsafe box.core.raft.log.storage.entries.count
+    return unsafe box.core.raft.log.storage.base.index + UInt64(count)
+  }
 
   /// The last entry of the log, durable or not; 0/0 in an empty log.
   public var last: EntryID {
     // Without a copy of the log, in most cases.
-    if let entry = unsafe box.core.raft.log.unstable.entries.last { return entry.id }
+    let count = unsafe box.core.raft.log.unstable.entries.count
+    if count > 0 { return unsafe box.core.raft.log.unstable.entries[count - 1].id }
     if unsafe box.core.raft.log.unstable.snapshot == nil { return lastDurable }
     return unsafe box.core.raft.log.last
   }
 
   /// The last entry that is durable; that of the snapshot if none follows it.
   public var lastDurable: EntryID {
-    unsafe box.core.raft.log.storage.entries.last?.id ?? box.core.raft.log.storage.base
+    let count = unsafe box.core.raft.log.storage.entries.count
+    guard count > 0 else { return unsafe box.core.raft.log.storage.base }
+    return unsafe box.core.raft.log.storage.entries[count - 1].id
   }
 
   /// The hard state that is durable.
@@ -116,8 +126,8 @@ extension RawNode {
   /// A look at everything. Allocates.
   public var status: Status {
     Status(
-      id: id, hardState: unsafe box.core.raft.hardState, softState: unsafe box.core.raft.softState,
-      applied: applied,
+      id: id, hardState: HardState(term: term, vote: vote, commit: commit),
+      softState: SoftState(lead: lead, role: role), applied: applied,
       leadTransferee: leadTransferee, configuration: configuration,
       progress: isLeader ? unsafe box.core.raft.members.progress.statuses : [])
   }

@@ -96,9 +96,12 @@ struct Raft: Sendable {
     log.appliedTo(options.applied, size: 0, &journal)
   }
 
-  var hardState: HardState { HardState(term: term, vote: vote, commit: log.committed) }
+  // These getters are mutating only because a debug build would otherwise copy the whole core.
+  var hardState: HardState {
+    mutating get { HardState(term: term, vote: vote, commit: log.committed) }
+  }
 
-  var softState: SoftState { SoftState(lead: lead, role: role) }
+  var softState: SoftState { mutating get { SoftState(lead: lead, role: role) } }
 
   /// Whether the member may campaign: it is a voter, and its log is not being replaced.
   var isPromotable: Bool {

@@ -29,6 +29,14 @@ extension Store.Effect {
 extension RaftUnderTest {
   // MARK: Telling
 
+  /// Whether `tellStore` has anything to report.
+  var hasStoreChanges: Bool {
+    mutating get {
+      !output.applied.isEmpty || !output.unrevoked.isEmpty
+        || member.lessor.isPrimary != storeBooks.isLessor
+    }
+  }
+
   /// Tells what was applied and what leases there are; before answers and watch events.
   mutating func tellStore(_ io: inout NodeIO<RaftPayload>) {
     for applied in output.applied {
@@ -107,7 +115,7 @@ extension RaftUnderTest {
   /// The member looks after leases.
   mutating func revokeExpired(_ io: inout NodeIO<RaftPayload>) {
     stepAlarmRecovery(io.now)
-    guard let next = member.nextLeaseExpiry, next <= io.now else {
+    guard member.isUp, let next = member.lessor.nextExpiry, next <= io.now.nanoseconds else {
       if storeBooks.nextContent & 3 == 0, member.lessor.isPrimary, output.applied.isEmpty {
         io.note(.foundNoneExpired(index: member.appliedIndex.rawValue))
       }
