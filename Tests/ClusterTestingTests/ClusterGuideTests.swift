@@ -27,6 +27,20 @@ final class ClusterGuideTests: XCTestCase {
     }
   }
 
+  func testACutOffLeaderLosesItsWrite() throws {
+    var etcd = try TestCluster(EtcdMember.self, options: .init(), members: 3)
+    try etcd.run(until: { $0.contains(where: \.isLeader) }, within: .seconds(5))
+    let old = try XCTUnwrap(etcd.nodes.first(where: \.isLeader)).id
+    etcd.isolate(old)
+    XCTAssertNil(try etcd.send(.put(key: 0, value: 1), to: old))  // There is no answer.
+    try etcd.run(for: .seconds(4))
+    let new = try XCTUnwrap(etcd.nodes.first(where: \.isLeader)).id
+    XCTAssertEqual(try etcd.send(.put(key: 0, value: 2), to: new), .done)
+    etcd.heal()
+    try etcd.run(for: .seconds(1))
+    XCTAssertEqual(etcd.nodes.map { $0.value(ofKey: 0) }, [2, 2, 2])
+  }
+
   func testTheSecondExample() throws {
     try LongRun.requireFull()
     try testFederationWritesFaster()

@@ -105,6 +105,54 @@ final class SubjectTests: XCTestCase {
     XCTAssertEqual(again.result.digest, first.result.digest)
   }
 
+  func testAnInvariantOfAFederationCanBeDisabled() throws {
+    var options = FederatedCluster.Options(.peerWatch)
+    options.mutant = .secretsForAll
+    let summary = try simulate(FederatedCluster.self, options: options, runs: 1) {
+      quickly(&$0)
+      ($0.regions, $0.duration, $0.disabledInvariants) = (nil, .seconds(4), ["F8", "F9"])
+    }
+    XCTAssertTrue(summary.description.contains("disabled: F8, F9"), summary.description)
+    XCTAssertThrowsError(
+      try simulate(EtcdMember.self, options: .init()) { $0.disabledInvariants = ["F1"] }
+    ) { XCTAssertTrue("\($0)".contains("only to FederatedCluster"), "\($0)") }
+  }
+
+  func testTheSummaryIsShortAndSaysThatDiscoveryIsNotChecked() throws {
+    let summary = try simulate(FederatedCluster.self, options: .init(.gossip), runs: 1) {
+      quickly(&$0)
+      ($0.regions, $0.duration) = (nil, .seconds(4))
+    }
+    let lines = summary.description.split(separator: "\n")
+    XCTAssertTrue(summary.description.contains("service discovery"), summary.description)
+    XCTAssertLessThanOrEqual(lines.count, 10, summary.description)
+    XCTAssertTrue(lines.dropLast().allSatisfy { $0.count <= 80 }, summary.description)
+    XCTAssertEqual(
+      lines.last,
+      "FEDSIM_RUNS=1000 swift test -c release -Xswiftc -enable-testing --filter "
+        + "testTheSummaryIsShortAndSaysThatDiscoveryIsNotChecked")
+  }
+
+  func testAFailureShowsThatAnExportWasDeleted() throws {
+    try LongRun.require()
+    struct Withdrawal: TrialSource {
+      func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
+        Trial(seed: seed, options: [OptionWord("withdraws", 1)], duration: .seconds(1))
+      }
+    }
+    let everyone = ClusterInvariant<FederatedCluster>.eventually("all", within: .seconds(20)) {
+      $0.allSatisfy(\.exportsService)
+    }
+    let example = try failure {
+      try simulate(FederatedCluster.self, options: .init(.peerWatch), invariants: [everyone]) {
+        ($0.source, $0.fixtures, $0.shrinkLimit) = (Withdrawal(), .none, 0)
+      }
+    }
+    for text in ["n3 deletes its export", "n3 \"deletes its export of the service\""] {
+      XCTAssertTrue(example.description.contains(text), example.description)
+    }
+  }
+
   func testInvalidSettingsAreExplained() {
     func assertRefused(_ text: String, _ body: () throws -> Void) {
       XCTAssertThrowsError(try body(), text) { XCTAssertTrue("\($0)".contains(text), "\($0)") }

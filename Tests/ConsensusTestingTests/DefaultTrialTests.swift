@@ -85,7 +85,7 @@ final class DefaultTrialTests: XCTestCase {
     let summary = try campaign.run()
     let others = FaultKind.allCases.map(\.rawValue).filter { $0 != "pause" }
     XCTAssertEqual(Set(summary.unseenFaults), Set(others + ["syncFailure"]))
-    assertMentions(summary, "does not declare handlesDiskErrors")
+    assertMentions(summary, "failed writes and syncs (no handlesDiskErrors)")
   }
 
   func testPatternsRespectTheConfiguration() {

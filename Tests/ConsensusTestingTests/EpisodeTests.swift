@@ -101,7 +101,9 @@ final class EpisodeTests: XCTestCase {
 
   func testAFaultWaitsForItsPointAndTheReportNamesIt() throws {
     let crash = Fault.crash(id: 1, .trigger, at: .at(.zero), downtime: .milliseconds(10))
-    XCTAssertEqual(try runTicker([crash.waiting(for: "other")]).counts.crashes, 0)
+    XCTAssertThrowsError(try runTicker([crash.waiting(for: "other")])) {
+      XCTAssertEqual(($0 as? UntestedSubject)?.summary.counts.crashes, 0)
+    }
     XCTAssertThrowsError(try runTicker([crash.waiting(for: "tick")])) { error in
       XCTAssertTrue(
         "\(error)".split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(

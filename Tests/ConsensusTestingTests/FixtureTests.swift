@@ -30,6 +30,22 @@ final class FixtureTests: XCTestCase {
     XCTAssertEqual(try campaign.run().fixtures, 1)
   }
 
+  func testAFixtureOfAnotherSubjectIsSkippedAndKept() throws {
+    var campaign = QuirkyCampaign(Quirky.lies)
+    campaign.keepFixtures(during: self)
+    let path = try XCTUnwrap(campaign.failure().fixture)
+    var file = try FixtureStore.read(path)
+    (file.subject, file.trial.options) = ("Other", [OptionWord("unknown", 1)])
+    try file.json.write(toFile: path, atomically: false, encoding: .utf8)
+    let own = try XCTUnwrap(campaign.failure().fixture)
+    XCTAssertNotEqual(own, path)
+    XCTAssertEqual(try FixtureStore.read(path), file)
+    // An error about a file of the subject itself names that file.
+    file.subject = "Quirky"
+    try file.json.write(toFile: own, atomically: false, encoding: .utf8)
+    assertMentions(try campaign.failure(InvalidTrial.self), "\(own): the protocol has no option")
+  }
+
   func testATrialIsOnDiskWhileItRuns() throws {
     var campaign = QuirkyCampaign()
     let path = UnfinishedRun(campaign.site).path

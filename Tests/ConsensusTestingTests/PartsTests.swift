@@ -51,8 +51,7 @@ final class PartsTests: XCTestCase {
     XCTAssertFalse(summary.unchecked.contains(.linearizable))
     summary.counts.probedRuns = 1
     XCTAssertFalse(summary.unchecked.contains(.elections))
-    XCTAssertTrue(
-      summary.description.hasSuffix("logs, durability, reads, exactlyOnce"), "\(summary)")
+    assertSummary(summary, mentions: "logs, durability, reads, exactlyOnce, failed writes")
     // One note buys its own check and no other.
     summary.counts.noteKinds = 1 << UInt64(NoteKind.writeApplied.rawValue)
     XCTAssertFalse(summary.unchecked.contains(.exactlyOnce))

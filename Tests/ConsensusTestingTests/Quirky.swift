@@ -91,3 +91,11 @@ func assertMentions(
 ) {
   XCTAssertTrue("\(value)".contains(part), "no '\(part)' in \(value)", file: file, line: line)
 }
+
+/// Asserts that the summary has `part`, wherever its lines are broken.
+func assertSummary(
+  _ summary: SimulationSummary, mentions part: String, file: StaticString = #filePath,
+  line: UInt = #line
+) {
+  assertMentions(summary.description.replacing("\n  ", with: " "), part, file: file, line: line)
+}

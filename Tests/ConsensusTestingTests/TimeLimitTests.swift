@@ -88,7 +88,11 @@ final class TimeLimitTests: XCTestCase {
     }
     XCTAssertTrue(summary.unchecked.contains(.timeLimits))
     let limits = "requestLatency, leaderStickiness, sessionLifetime, electionDeadline"
-    XCTAssertTrue(summary.description.hasSuffix(limits), summary.description)
+    assertSummary(summary, mentions: limits + ", equal logs (L4")
+  }
+
+  func testTheSyncLatencyIsSaidToBeAnAssumption() throws {
+    assertMentions(try run { $0.syncLatency = .microseconds(1) }, "syncLatency (an assumption")
   }
 
   func testCalmTrialsDisplaceNoOtherTrial() throws {

@@ -121,11 +121,12 @@ final class VacuousPassTests: XCTestCase {
 
   func testTheSummaryListsOnlyChecksThatCanApply() throws {
     let silent = try QuirkyCampaign().run().description
-    XCTAssertTrue(silent.hasSuffix("no probe or notes, so its state was not checked"), silent)
+    XCTAssertTrue(silent.contains("its state (it has no probe or notes)\n"), silent)
+    XCTAssertTrue(silent.contains("not checked: failed writes"), silent)
     let noting = try QuirkyCampaign { _, _, io in
       io.note(.voted(term: 1, candidate: io.id, isPreVote: false))
       return nil
     }.run().description
-    XCTAssertTrue(noting.hasSuffix("; not checked: logs, durability, reads, exactlyOnce"), noting)
+    XCTAssertTrue(noting.contains("not checked: logs, durability, reads, exactlyOnce,"), noting)
   }
 }

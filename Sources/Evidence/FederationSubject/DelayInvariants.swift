@@ -65,7 +65,7 @@ struct DelayInvariants: WorldObserver {
     if case .told(ObserverReportKey.overdue, let peer) = note, limit != nil {
       let text =
         "\(node) was late to resend a message that \(NodeID(Int(peer))) had not acknowledged"
-      finding = finding ?? Finding("L8", "resent", text, node, time)
+      report(Finding("L8", "resent", text, node, time))
     }
     guard let change = ReportedStoreChange(note), change.revision >= lastRevisions[node.index]
     else {
@@ -106,13 +106,12 @@ struct DelayInvariants: WorldObserver {
     else { return }
     checkedDelays += 1
     guard time - copy.since > limit else { return }
-    finding =
-      finding
-      ?? Finding(
+    report(
+      Finding(
         "L8", "late",
         "a change to k\(object) did not reach \(NodeID(cluster)) for \((time - copy.since).text), "
           + "although only a few messages were lost",
-        NodeID(cluster), time)
+        NodeID(cluster), time))
   }
 
   /// Checks the claim of `node` that it has every change that `origin` had made by `stamp`.
@@ -123,14 +122,17 @@ struct DelayInvariants: WorldObserver {
       let copy = copies[object][node.index]
       let excess = FederationContract.unreportedStaleness(syncedAt: stamp, missingSince: copy.since)
       guard copy.wanted != copy.shown, excess > .zero else { continue }
-      finding =
-        finding
-        ?? Finding(
+      report(
+        Finding(
           "F8", "fresher",
           "the copy of k\(object) on \(node) is \(excess.text) staler than \(node) "
             + "reports",
-          node, time)
+          node, time))
     }
+  }
+
+  private mutating func report(_ violation: Finding) {
+    finding = finding ?? options.enforced(violation)
   }
 }
 

@@ -48,6 +48,27 @@ public enum FederationCheck {
         ReadinessInvariants(trial, options)))
   }
 
+  /// Returns `fault` with an exponential delay in place of a Pareto one, with which a single
+  /// message could hold up all that follow it until long after the faults.
+  package static func withoutLongTail(_ fault: Fault) -> Fault {
+    guard fault.kind == .delay, fault.number(.shape) == LatencyShape.pareto.rawValue else {
+      return fault
+    }
+    var fault = fault
+    fault.numbers[.shape] = LatencyShape.exponential.rawValue
+    return fault
+  }
+
+  /// Returns sentences for those options of `trial` that change what users of the federation do.
+  package static func explainOptions(of trial: Trial) -> [String] {
+    let withdraws = TrialVariation.Option.withdraws.rawValue
+    guard trial.options.contains(where: { $0.name == withdraws && $0.value > 0 }) else { return [] }
+    return [
+      "with \(withdraws)=1, \(NodeID(trial.members - 1)) deletes its export of the service soon "
+        + "after \(TrialVariation.disturbedPeriod / 2)"
+    ]
+  }
+
   struct Source: TrialSource {
     /// Of eight trials two are plain, one has light loss alone, and five are varied: one of them
     /// with all limits at their least, three with crashes within steps.
@@ -98,11 +119,7 @@ public enum FederationCheck {
         trial.faults.faults.map { fault in
           var fault = fault
           if fault.kind == .crash { fault.duration = fault.duration.map { $0 * 4 } }
-          // Of the longest tail one message could hold up all that follow it, long into the peace.
-          if fault.kind == .delay, fault.number(.shape) == LatencyShape.pareto.rawValue {
-            fault.numbers[.shape] = LatencyShape.exponential.rawValue
-          }
-          return fault
+          return withoutLongTail(fault)
         })
       return trial
     }

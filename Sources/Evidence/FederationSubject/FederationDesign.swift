@@ -39,6 +39,10 @@ public enum FederationDesign: String, CaseIterable, Sendable {
     self == .karmada || self == .pushedKarmada || self == .karmadaPods || self == .pushedKarmadaPods
   }
 
+  /// Whether clusters know each other's services directly, so that they know which cluster is
+  /// unresponsive, or through a hub that has no service itself.
+  var checksDiscovery: Bool { isKarmada || strategy.watchesPeers }
+
   /// Whether member clusters run pods and report their readiness.
   var tracksReadiness: Bool {
     self == .pods || self == .pushedPods || self == .karmadaPods || self == .pushedKarmadaPods

@@ -41,6 +41,11 @@ public struct FederationOptions: Sendable {
   /// The time between two compactions. Each removes the history that is older than one such period.
   public var compactEvery = SimDuration.seconds(2)
   var variation = TrialVariation()
+  /// The codes of the invariants whose violations are ignored.
+  package var disabledInvariants: [String] = []
+  /// Whether a test chooses each write. No value then stands for a deletion or a drain, and a value
+  /// may be written twice.
+  package var isScripted: Bool = false
 
   public init(_ strategy: Strategy) {
     (design, mutant) = (strategy.design, strategy.mutant)
@@ -56,6 +61,14 @@ public struct FederationOptions: Sendable {
     for word in trial.options { _ = options.variation.set(word.name, to: word.value) }
     return options
   }
+
+  /// Returns `finding`, or nil if its invariant is disabled.
+  func enforced(_ finding: Finding) -> Finding? {
+    disabledInvariants.contains(finding.invariant) ? nil : finding
+  }
+
+  /// Whether the clusters have a service, but `ServiceInvariants` cannot judge its discovery.
+  package var hasUncheckedDiscovery: Bool { !design.strategy.hasHub && !design.checksDiscovery }
 
   /// Returns the pods that object `number` runs; nil if it is not a workload.
   func workload(_ number: Int) -> Workload? {

@@ -14,6 +14,7 @@ extension FederationUnderTest {
     }
     let key = KeyID(UInt32(catalogue.clusterCount + number))
     guard case .put(_, let value) = request.command else {
+      if options.isScripted { return io.reply(.value(value(ofObject: number)), to: request.id) }
       let found = store.record(of: key)?.value
       let isThere = found?.isRemoval == false
       return io.reply(
@@ -29,11 +30,22 @@ extension FederationUnderTest {
     }
     // A deletion depends on whether the object exists, which a pending write can change.
     if hasPendingWrite(key) { return io.reply(.refused, to: request.id) }
+    guard !options.isScripted else {
+      return commit([.put(key, scriptedContent(value))], .client(request.id), &io)
+    }
     let mutation: Mutation =
       value % (options.variation[.deletes] == nil ? 5 : 2) == 0
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
       : .put(key, content(ofObject: number, forWrittenValue: value))
     commit([mutation] + occasionalDrainToggle(forWrittenValue: value), .client(request.id), &io)
+  }
+
+  /// Returns what a test's put of `value` stores. The invariants tell versions apart by their
+  /// identity, so the next revision precedes the 32 bits of the value.
+  private func scriptedContent(_ value: Int64) -> Value {
+    let version = UInt64(store.revision.rawValue + 1)
+    return Value(
+      identity: version << 32 | UInt64(UInt32(truncatingIfNeeded: value)), sizeInBytes: 100)
   }
 
   /// Returns what a client's put of `value` stores in the object `number`.
@@ -76,7 +88,9 @@ extension FederationUnderTest {
     let left = keys.filter {
       store.record(of: $0)?.value.isRemoval == false && !hasPendingWrite($0)
     }
-    if !left.isEmpty { commit(left.map { .delete($0) }, .nobody, &io) }
+    guard !left.isEmpty else { return }
+    io.log("deletes its export of the service")
+    commit(left.map { .delete($0) }, .nobody, &io)
   }
 
   private func hasPendingWrite(_ key: KeyID) -> Bool {

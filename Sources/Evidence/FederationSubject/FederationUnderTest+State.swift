@@ -15,9 +15,13 @@ extension FederationUnderTest {
       let value = store.record(of: KeyID(UInt32(catalogue.clusterCount + number)))?.value,
       !value.isRemoval
     else { return nil }
+    if options.isScripted { return Int64(Int32(truncatingIfNeeded: value.identity)) }
     // The lowest byte of a workload holds its replica count, which differs between the copies.
     return Int64(bitPattern: value.identity) >> (options.workload(number) == nil ? 0 : 8)
   }
+
+  /// The revision of the store, from which all state in this extension follows.
+  package var revision: UInt64 { UInt64(store.revision.rawValue) }
 
   /// The clusters of which the store has endpoints of the service.
   package var discoveredClusters: [NodeID] {

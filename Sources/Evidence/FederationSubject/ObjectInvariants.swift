@@ -93,7 +93,7 @@ public struct ObjectInvariants: WorldObserver {
   public mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard finding == nil else { return }
     if case .misconduct(let misconduct) = note {
-      finding = Finding(misconduct, node, time)
+      finding = options.enforced(Finding(misconduct, node, time))
       return
     }
     if hasCursors, case .told(let origin, let revision) = note, origin >= 0 {
@@ -380,6 +380,6 @@ public struct ObjectInvariants: WorldObserver {
   private mutating func report(
     _ invariant: String, _ site: String, _ message: String, _ node: NodeID, _ time: SimTime
   ) {
-    finding = finding ?? Finding(invariant, site, message, node, time)
+    finding = finding ?? options.enforced(Finding(invariant, site, message, node, time))
   }
 }

@@ -144,6 +144,6 @@ struct ReadinessInvariants: WorldObserver {
   private mutating func report(
     _ invariant: String, _ site: String, _ message: String, _ time: SimTime
   ) {
-    finding = finding ?? Finding(invariant, site, message, NodeID(0), time)
+    finding = finding ?? options.enforced(Finding(invariant, site, message, NodeID(0), time))
   }
 }

@@ -24,8 +24,7 @@ public struct ServiceInvariants: WorldObserver {
   /// 3 s, and a second for what was under way.
   private static let withdrawal = SimDuration.seconds(4)
 
-  /// Whether clusters know each other's services: directly, so that they know who is silent, or
-  /// through a hub, which has none.
+  private let options: FederationOptions
   private let isJudged: Bool
   private let hasHub: Bool
   /// The clusters that are to serve in the end, one bit each.
@@ -44,7 +43,8 @@ public struct ServiceInvariants: WorldObserver {
 
   public init(_ trial: Trial, _ options: FederationOptions) {
     hasHub = options.design.isKarmada
-    isJudged = hasHub || options.design.strategy.watchesPeers
+    self.options = options
+    isJudged = options.design.checksDiscovery
     let withdrawn = options.varied(by: trial).variation[.withdraws] == nil ? 0 : 1
     serving = UInt64(1) << UInt64(trial.members - withdrawn) - (hasHub ? 2 : 1)
     upSince = Array(repeating: .zero, count: trial.members)
@@ -137,6 +137,6 @@ public struct ServiceInvariants: WorldObserver {
   private mutating func report(
     _ invariant: String, _ site: String, _ message: String, _ node: NodeID, _ time: SimTime
   ) {
-    finding = finding ?? Finding(invariant, site, message, node, time)
+    finding = finding ?? options.enforced(Finding(invariant, site, message, node, time))
   }
 }

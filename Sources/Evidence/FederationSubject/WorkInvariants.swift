@@ -247,6 +247,6 @@ struct WorkInvariants: WorldObserver {
   private mutating func recordViolation(
     _ invariant: String, _ site: String, _ message: String, _ node: Int, _ time: SimTime
   ) {
-    finding = finding ?? Finding(invariant, site, message, NodeID(node), time)
+    finding = finding ?? options.enforced(Finding(invariant, site, message, NodeID(node), time))
   }
 }

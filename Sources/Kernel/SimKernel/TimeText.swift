@@ -1,4 +1,6 @@
-extension SimDuration {
+extension SimDuration: CustomStringConvertible {
+  public var description: String { text }
+
   /// For people, exact: "150 ms", "4.2 s", "12.345 us", "7 ns".
   public var text: String {
     let sign = nanoseconds < 0 ? "-" : ""
@@ -24,12 +26,14 @@ extension SimDuration {
   }
 }
 
-extension SimTime {
+extension SimTime: CustomStringConvertible {
+  public var description: String { SimDuration(nanoseconds: nanoseconds).text }
+
   /// For people: seconds with six decimals.
-  public var text: String { seconds(decimals: 6) + " s" }
+  public var text: String { secondsText(decimals: 6) + " s" }
 
   /// Seconds with so many decimals of nine, not rounded.
-  package func seconds(decimals: Int) -> String {
+  package func secondsText(decimals: Int) -> String {
     let digits = String(1_000_000_000 + nanoseconds % 1_000_000_000).dropFirst()
     return "\(nanoseconds / 1_000_000_000).\(digits.prefix(decimals))"
   }

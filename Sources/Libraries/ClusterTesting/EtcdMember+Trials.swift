@@ -3,7 +3,13 @@ import FedsimRaftSubject
 
 extension EtcdMember: PreparedSubject {
   package static var preparation: SubjectPreparation<EtcdMember> {
-    SubjectPreparation(runs: defaultClusterRuns, configuration: configuration)
+    var preparation = SubjectPreparation<EtcdMember>(
+      runs: defaultClusterRuns, configuration: configuration)
+    preparation.stateVersion = { $0.view.version }
+    // With etcd's default, a test can read the whole log.
+    preparation.adaptToScript = { $0.overrides.append(OptionWord("snapshotEvery", 100_000)) }
+    preparation.problemWithRequest = problem(withRequest:)
+    return preparation
   }
 
   /// Returns the checks of `fedsim check`, with faults and load that suit the election timeout.
@@ -14,7 +20,8 @@ extension EtcdMember: PreparedSubject {
     let timeout = options.electionTimeout
     var configuration = RaftCheck(options: options.resolved).configuration
     configuration.checks.insert(.deterministic)
-    configuration.source = EtcdTrials()
+    configuration.source = DefaultTrialSource()
+    configuration.subject.completeTrial = complete
     configuration.systemClockPause = nil
     configuration.timescale = timeout
     configuration.duration = timeout * 20
@@ -32,9 +39,7 @@ extension EtcdMember: PreparedSubject {
   }
 }
 
-/// The default trials, with frequent snapshots and with etcd's transactions, leases and compactions
-/// as the custom operations.
-private struct EtcdTrials: TrialSource {
+extension EtcdMember {
   /// Lets n1 campaign at once, so that latency is measured with the leader in the first region.
   private static let firstCampaign: ClientScript = ClientScript(
     id: ClientScript.limit - 1,
@@ -42,27 +47,37 @@ private struct EtcdTrials: TrialSource {
       PlannedOperation(.admin(name: "campaign", node: NodeID(0), value: 0), .at(.zero))
     ])
 
-  func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
-    var trial = DefaultTrialSource().trial(seed: seed, configuration)
-    var draws = Draws(seed: seed, .swarm, 25)
+  /// Adds frequent snapshots and the time to compare the logs, unless the source has chosen them.
+  /// The load's custom operations become etcd's transactions, leases and compactions.
+  private static func complete(
+    _ trial: inout Trial, _ configuration: SimulationConfiguration, isCalm: Bool
+  ) {
+    var draws = Draws(seed: trial.seed, .swarm, 25)
     let codes = SwarmProfile.raft.customCodes
     for client in trial.clients.indices {
       for (index, operation) in trial.clients[client].operations.enumerated() {
-        guard case .custom(_, let argument) = operation.command else { continue }
+        guard case .custom(0, let argument) = operation.command else { continue }
         trial.clients[client].operations[index].command =
           .custom(draws.pick(codes), argument: argument)
       }
     }
-    // The logs are compared after this time.
-    trial.healing?.settling = configuration.timescale * 5
-    guard configuration.maximumFaults > 0 else {
-      trial.clients.append(Self.firstCampaign)
-      return trial
+    if trial.healing?.settling == .zero { trial.healing?.settling = configuration.timescale * 5 }
+    if isCalm {
+      let hasRoom = !trial.clients.contains { $0.id == firstCampaign.id }
+      if hasRoom { trial.clients.append(firstCampaign) }
+      return
     }
-    trial.options = [
+    let snapshots = [
       OptionWord("snapshotEvery", draws.pick([4, 8, 50])),
       OptionWord("snapshotKeep", draws.pick([0, 1, 5, 50])),
     ]
-    return trial
+    let chosen = trial.options.map(\.name)
+    trial.options += snapshots.filter { !chosen.contains($0.name) }
+  }
+
+  private static func problem(withRequest command: ClientCommand) -> String? {
+    if case .custom = command { return "etcd's custom operations are internal to its trials" }
+    guard let key = command.key, !(0..<1_000 ~= key) else { return nil }
+    return "the key is \(key), must be 0 to 999"
   }
 }

@@ -19,29 +19,27 @@ public struct EtcdMember: SimulatedNode {
   }
 
   public let id: NodeID
-  // The invariants get a copy of all members after every step. The member is too large for that,
-  // and even reading one of its properties copies it, so the figures that they read most are kept
-  // here.
+  // Invariants copy the members that they read, so the large parts are on the heap.
   @CopyOnWrite private var member: RaftUnderTest
-  private var state: ConsensusProbe
+  private(set) var view: MemberView
 
-  public var role: NodeRole { state.role }
+  public var role: NodeRole { view.state.role }
   /// Whether the member considers itself the leader. A deposed leader may not know it yet.
   public var isLeader: Bool { role == .leader }
-  public var term: UInt64 { state.term }
+  public var term: UInt64 { view.state.term }
   /// The highest log index that the member knows to be committed.
-  public var commitIndex: UInt64 { state.commit }
+  public var commitIndex: UInt64 { view.state.commit }
   /// The highest log index that the member has applied to its store.
-  public var appliedIndex: UInt64 { state.applied }
+  public var appliedIndex: UInt64 { view.state.applied }
   /// The index of the last entry in the member's log.
-  public var lastIndex: UInt64 { state.lastIndex }
+  public var lastIndex: UInt64 { view.state.lastIndex }
 
   /// Returns the term of the log entry at `index`; nil if the log does not reach that far, or a
   /// snapshot has replaced the entry.
-  public func term(at index: UInt64) -> UInt64? { member.term(at: index) }
+  public func term(at index: UInt64) -> UInt64? { view.term(at: index) }
 
   /// Returns the value that the member's store holds for a key of the load, which counts from 0.
-  public func value(ofKey key: Int) -> Int64? { member.value(ofKey: key) }
+  public func value(ofKey key: Int) -> Int64? { view.value(ofKey: key) }
 
   // MARK: The interface to the simulator
 
@@ -51,18 +49,17 @@ public struct EtcdMember: SimulatedNode {
     self.id = id
     var member = RaftUnderTest(
       id: id, peers: peers, options: options.resolved, image: image, io: &io)
-    probe = member.show()
-    state = probe ?? member.recoveredState
+    view = MemberView(of: &member)
     self.member = member
   }
 
   public mutating func step(_ event: NodeEvent<Payload>, io: inout NodeIO<Payload>) {
+    view.prepareForStep()
     member.step(event, io: &io)
-    probe = member.show()
-    state = probe ?? state
+    view.update(from: &_member.wrappedValue)
   }
 
-  public private(set) var probe: ConsensusProbe?
+  public var probe: ConsensusProbe? { view.probe }
 
   public static var handlesDiskErrors: Bool { true }
 

@@ -41,6 +41,8 @@ extension FederatedCluster {
     var overrides: [OptionWord] = []
     /// The longest round trip that the test's regions can have.
     var roundTrip: SimDuration = .zero
+    /// Whether a `TestCluster` sends the requests.
+    var isScripted: Bool = false
 
     public init(_ strategy: Strategy) { self.strategy = strategy }
 
@@ -50,6 +52,7 @@ extension FederatedCluster {
       // A list with the smallest pages takes a round trip for each record. It would start again
       // forever if the store compacted its history sooner.
       options.compactEvery = max(options.compactEvery, roundTrip * 30)
+      options.isScripted = isScripted
       for word in overrides { _ = FederationUnderTest.set(word.name, to: word.value, in: &options) }
       return options
     }

@@ -7,15 +7,29 @@ extension FederatedCluster: PreparedSubject {
   private static let longestRoundTrip: SimDuration = .milliseconds(500)
 
   package static var preparation: SubjectPreparation<FederatedCluster> {
-    var preparation = SubjectPreparation<FederatedCluster>(runs: defaultClusterRuns) { _ in
-      var configuration = FederationCheck.configuration
-      configuration.source = FederationTrials()
-      configuration.systemClockPause = nil
-      return configuration
-    }
+    var preparation = SubjectPreparation<FederatedCluster>(
+      runs: defaultClusterRuns, configuration: configuration)
     preparation.problems = problems
     preparation.runner = runner
+    preparation.stateVersion = { $0.revision }
+    preparation.adaptToScript = { $0.isScripted = true }
+    preparation.problemWithRequest = problem(withRequest:)
     return preparation
+  }
+
+  /// Returns the trials and checks of `fedsim check --federation`.
+  private static func configuration(for options: Options) -> SimulationConfiguration {
+    var configuration = FederationCheck.configuration
+    configuration.systemClockPause = nil
+    configuration.subject.completeTrial = complete
+    configuration.subject.explainOptions = FederationCheck.explainOptions
+    configuration.subject.invariantCodes = InvariantTable.federationCodes
+    if options.resolved.hasUncheckedDiscovery {
+      configuration.subject.missingChecks = [
+        "service discovery (F6, F7 and F16 do not apply to \(options.strategy))"
+      ]
+    }
+    return configuration
   }
 
   private static func runner(
@@ -23,7 +37,8 @@ extension FederatedCluster: PreparedSubject {
   ) -> TrialRunner {
     var options = options
     options.roundTrip = configuration.regions?.roundTrips.upperBound ?? .zero
-    let resolved = options.resolved
+    var resolved = options.resolved
+    resolved.disabledInvariants = configuration.disabledInvariants
     return TrialRunner.of(Self.self, options: options, configuration, invariants: invariants) {
       FederationCheck.observer(of: $0, resolved)
     }
@@ -58,14 +73,20 @@ extension FederatedCluster: PreparedSubject {
   }
 }
 
-/// The trials of `fedsim check --federation`. In those without faults, the federation is not varied
-/// either, and each client uses the object that its own cluster owns unless there is a hub.
-private struct FederationTrials: TrialSource {
-  func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
-    var trial = FederationCheck.trial(seed: seed, configuration)
-    // Stores report errors for a fixed time, so a shorter trial needs longer to converge.
-    trial.healing?.settling += max(.zero, FederationCheck.configuration.duration - trial.duration)
-    guard configuration.maximumFaults == 0 else { return trial }
+extension FederatedCluster {
+  /// Gives the clusters time to converge. In a calm trial, the federation is not varied, and each
+  /// client uses the object that its own cluster owns unless there is a hub.
+  private static func complete(
+    _ trial: inout Trial, _ configuration: SimulationConfiguration, isCalm: Bool
+  ) {
+    trial.faults.faults = trial.faults.faults.map(FederationCheck.withoutLongTail)
+    if let chosen = trial.healing?.settling {
+      // Stores report errors for a fixed time, so a shorter trial needs longer to converge.
+      let shortfall = max(.zero, FederationCheck.configuration.duration - trial.duration)
+      let delay = chosen == .zero && !isCalm ? trial.longestAddedDelay : .zero
+      trial.healing?.settling = max(chosen, FederationCheck.convergence + shortfall + delay)
+    }
+    guard isCalm else { return }
     trial.options = []
     for client in trial.clients.indices {
       let own = trial.clients[client].first.index
@@ -73,7 +94,25 @@ private struct FederationTrials: TrialSource {
         trial.clients[client].operations[index].command = operation.command.using(key: own)
       }
     }
-    return trial
+  }
+
+  private static func problem(withRequest command: ClientCommand) -> String? {
+    if let key = command.key, !objects.contains(key) {
+      return "the key is \(key), must be an object from 0 to \(objects.count - 1)"
+    }
+    guard let value = command.written, Int32(exactly: value) == nil else { return nil }
+    return "the value is \(value), must fit into an Int32"
+  }
+}
+
+extension Trial {
+  /// The longest time that a fault adds to a message or a sync, which may then outlast the faults.
+  fileprivate var longestAddedDelay: SimDuration {
+    let delays = faults.faults.filter { $0.kind == .delay || $0.kind == .diskSlow }.map { fault in
+      let shape = LatencyShape(rawValue: fault.number(.shape)) ?? .exponential
+      return fault.number(.addNs) + fault.number(.meanNs) * shape.longest
+    }
+    return SimDuration(nanoseconds: delays.max() ?? 0)
   }
 }
 

@@ -17,21 +17,26 @@ public struct FederatedCluster: SimulatedNode {
   public static var objects: Range<Int> { 0..<FederationOptions(.peerWatch).objects }
 
   public let id: NodeID
-  // The state of all clusters is copied for the invariants after every step.
+  // Invariants copy the clusters that they read, so the large part is on the heap.
   @CopyOnWrite private var cluster: FederationUnderTest
+
+  var revision: UInt64 { cluster.revision }
 
   /// Returns whether this cluster accepts the writes of `object`. A hub is n1 and owns all objects.
   /// Without a hub, the clusters own them in turn.
   public func owns(object: Int) -> Bool { cluster.owns(object: object) }
 
   /// Returns the value that this cluster holds for `object`, as the original or as a copy; nil if
-  /// it has none. Each write has a value of its own, and values have no order.
+  /// it has none. In `simulate`, each write has a value of its own, and values have no order.
   public func value(ofObject object: Int) -> Int64? { cluster.value(ofObject: object) }
 
   /// The clusters of which this one holds endpoints of the trial's service, whether or not they can
   /// be reached. Every cluster except a hub exports the service. The list is empty under `hubPull`
   /// and `hubPush`, which do not share services.
   public var discoveredClusters: [NodeID] { cluster.discoveredClusters }
+
+  /// Whether this cluster exports the service now. Some trials delete the last cluster's export.
+  public var exportsService: Bool { discoveredClusters.contains(id) }
 
   // MARK: The interface to the simulator
 

@@ -30,13 +30,18 @@ struct Campaign {
     self.surroundings = surroundings
     unfinished = UnfinishedRun(site)
     store = configuration.fixtures.path(besides: site.filePath).map { FixtureStore(folder: $0) }
+    // Catching traps takes another thread, which must not call the closures of an actor.
+    let catchesTraps =
+      configuration.catchesTraps && surroundings.catchesTraps && !runner.invariants.isIsolated
     guarded = GuardedRunner(
-      runner: runner, catchesTraps: configuration.catchesTraps && surroundings.catchesTraps,
-      progress: CampaignProgress(site.key), eventTimeLimit: configuration.eventTimeLimit)
+      runner: runner, catchesTraps: catchesTraps, progress: CampaignProgress(site.key),
+      eventTimeLimit: configuration.eventTimeLimit)
   }
 
   /// Replays what failed before, then runs `runs` trials. Throws the first counterexample.
   mutating func run(_ runs: Int) throws {
+    summary.test = TestSite(
+      function: site.function, fileID: site.fileID, filePath: site.filePath, line: 0)
     let left = unfinished.begin()
     defer { unfinished.remove() }
     if let seed = surroundings.seed {
@@ -44,7 +49,9 @@ struct Campaign {
       return try finish()
     }
     for (file, fixture) in try store?.fixtures(of: site.name) ?? [] {
-      if !fixture.suits(configuration.drawnMembers) {
+      if let subject = fixture.subject, subject != runner.subject {
+        Surroundings.announce("\(site.key): skipping \(file), which is for \(subject)")
+      } else if !fixture.suits(configuration.drawnMembers) {
         Surroundings.announce(
           "\(site.key): skipping \(file), which is not for \(configuration.drawnMembers) members")
       } else if configuration.regions?.allows(fixture.trial.network) == false {
@@ -83,7 +90,9 @@ struct Campaign {
       for run in try guarded.run(next.map(\.seed), draw: draw()) {
         guarded.progress.position = (total - waiting.count + 1, total)
         waiting.removeFirst()
-        try settle(run, file: nil, repeats: alike.isEmpty)
+        // A calm trial exercises nothing that the trial with the same number does not.
+        let repeats = alike.isEmpty && !CalmTrials.includes(run.seed, configuration)
+        try settle(run, file: nil, repeats: repeats)
       }
     }
     try finish()
@@ -113,6 +122,9 @@ struct Campaign {
       guard missing.isEmpty else {
         throw UnreachedPoints(site: site, points: missing, summary: summary)
       }
+      if summary.scriptedFaults.haveAllMissed {
+        throw UntestedSubject(site: site, summary: summary, isForLackOfFaults: true)
+      }
       if configuration.source == nil, let gaps = summary.unseenDescription {
         Surroundings.announce("\(site.key): \(gaps)")
       }
@@ -120,7 +132,7 @@ struct Campaign {
     // By default everything is asked for that a subject can show.
     let isDefault = configuration.checks == configuration.defaults.checks
     let asked = isDefault ? [] : configuration.checks.subtracting(.referenceModel)
-    if summary.runs + summary.calmRuns > 0, let gaps = summary.uncheckedDescription(of: asked) {
+    if summary.runs + summary.calmRuns > 0, let gaps = summary.warning(about: asked) {
       Surroundings.announce("\(site.key): \(gaps)")
     }
   }
@@ -148,8 +160,12 @@ struct Campaign {
   mutating func replay(_ trial: Trial, file: String, repeats: Bool) throws {
     if surroundings.announces { Surroundings.announce("\(site.key): \(file)") }
     let trial = configuration.restricting(trial)
-    let runs = try guarded.run([trial.seed], tracingTo: surroundings.tape()) { _ in trial }
-    try settle(runs[0], file: file, repeats: repeats)
+    do {
+      let runs = try guarded.run([trial.seed], tracingTo: surroundings.tape()) { _ in trial }
+      try settle(runs[0], file: file, repeats: repeats)
+    } catch let error as InvalidTrial {
+      throw InvalidTrial(problems: error.problems.map { "\(file): \($0)" })
+    }
   }
 
   /// Takes a run into account; throws if it failed.
@@ -162,6 +178,7 @@ struct Campaign {
       summary.latencies.add(result, of: run.trial)
     } else {
       summary.runs += 1
+      summary.scriptedFaults.add(run, configuration)
     }
     summary.add(run, configuration)
     undecidedInARow = result.mostFrequentEvents == nil ? 0 : undecidedInARow + 1
@@ -206,7 +223,7 @@ extension Campaign {
     investigation.traceFailure(shrinking: file == nil && surroundings.shrinks)
     let kept = file ?? save(investigation.example) ?? first.fixture
     if let old = first.fixture, old != kept { store?.remove(old) }
-    let tracePath = keepTrace(of: investigation.example)
+    let tracePath = surroundings.keepTrace(of: investigation.example)
     if run.trap?.isHang == false, !waiting.isEmpty {
       let before = summary.runs + summary.calmRuns - 1
       investigation.countTraps(in: waiting.map(\.seed), before: before, draw: draw())
@@ -214,19 +231,11 @@ extension Campaign {
     var example = investigation.example
     example.fixture = kept
     example.tracePath = tracePath
-    example.hasUserInvariants = runner.hasUserInvariants
+    example.remarks += configuration.subject.explainOptions(example.trial)
+    example.hasUserInvariants = !runner.invariants.isEmpty
     example.downLimit = configuration.downLimit
     example.electionTimeout = configuration.prepared?.timescale
     return example
-  }
-
-  /// Writes the trace if the user asked for it or the report omits steps, and returns its path.
-  private func keepTrace(of example: Counterexample) -> String? {
-    let steps = example.result.trace
-    guard !steps.isEmpty, surroundings.trace != nil || FailureReport(example).omitsSteps else {
-      return nil
-    }
-    return surroundings.keep(steps, named: "fedsim-\(example.result.digest).trace")
   }
 
   private func save(_ example: Counterexample) -> String? {

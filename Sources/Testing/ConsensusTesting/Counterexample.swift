@@ -23,6 +23,8 @@ public struct Counterexample: Error, CustomStringConvertible {
   /// The test's limit on down nodes.
   var downLimit: DownLimit?
   var hasUserInvariants: Bool = false
+  /// Whether a `TestCluster` made the trial.
+  var isScripted: Bool = false
   /// The subject's election timeout, if the library knows it.
   var electionTimeout: SimDuration?
 

@@ -47,7 +47,7 @@ public struct FailureReport {
           + "\"\(finding.invariant)\" "
           + "to disabledInvariants")
     }
-    if finding.kind == .liveness, example.downLimit == nil,
+    if finding.kind == .liveness, example.downLimit == nil, !example.isScripted,
       mostNodesDown * 2 >= example.trial.members
     {
       notes.append(
@@ -58,6 +58,9 @@ public struct FailureReport {
       notes.append(
         "if your protocol is only slow to recover, for example while it repairs a log, raise "
           + "recoveryLimit")
+    }
+    if finding.isMissedDeadline {
+      notes.append("if the nodes are only slow to get there, raise `within`")
     }
     if finding.invariant == "Trap", example.hasUserInvariants {
       notes.append(
@@ -127,10 +130,11 @@ public struct FailureReport {
     return rest.prefix(3) + ["..."] + rest.suffix(18) + [""]
   }
 
+  static let releaseCommand: String = "swift test -c release -Xswiftc -enable-testing"
   #if DEBUG
     private static let command = "swift test"
   #else
-    private static let command = "swift test -c release -Xswiftc -enable-testing"
+    private static let command = releaseCommand
   #endif
 
   private var reproduction: [String] {
@@ -146,6 +150,8 @@ public struct FailureReport {
       lines.append("rerun     \(seed)\(Self.command) --filter \(shellQuoted(example.site.filter))")
       if finding.invariant == "Trap" {
         lines.append("stack     rerun with FEDSIM_TRAPS=0 to get a stack trace")
+        lines.append("          if that passes, the code belongs to an actor such as MainActor;")
+        lines.append("          set catchesTraps = false to run it on the test's thread")
       }
     }
     if let path = example.tracePath { lines.append("trace     \(path)") }
@@ -283,6 +289,7 @@ public struct FailureReport {
     let peer = event.peer.map { " from \($0)" } ?? ""
     let action = event.kind.rawValue + (event.text.isEmpty ? "" : " \(event.text)") + peer
     let text = "\(place) " + (event.isQueuedEvent ? "handles the queued \(event.detail)" : action)
-    return "  " + event.time.seconds(decimals: 3) + " ! \(finding.invariant): \(text)".prefix(70)
+    return "  " + event.time.secondsText(decimals: 3)
+      + " ! \(finding.invariant): \(text)".prefix(70)
   }
 }

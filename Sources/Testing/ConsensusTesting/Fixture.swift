@@ -148,6 +148,10 @@ struct FixtureStore {
     var path = "\(folder)/\(name)-\(invariant)-\(fixture.trial.seed)"
     // The cases of a parameterised test have the same seeds.
     if let members = fixture.members, members.count == 1 { path += "-of\(members.lowerBound)" }
+    // So have two subjects in one test.
+    if let other = try? Self.read(path + ".json").subject, other != fixture.subject {
+      path += "-" + (fixture.subject ?? "").filter { $0.isLetter || $0.isNumber }
+    }
     path += ".json"
     do {
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

@@ -16,6 +16,12 @@ package struct SubjectPreparation<Node: SimulatedNode> {
   package var problems: (SimulationConfiguration) -> [String] = { _ in [] }
   /// Returns a runner with the subject's own observers; nil for the usual ones.
   package var runner: RunnerFactory?
+  /// Returns a number that changes whenever a step changes what an invariant can read of a node.
+  package var stateVersion: ((Node) -> UInt64)?
+  /// Adapts the options to a `TestCluster`, in which the subject must do only what it is told.
+  package var adaptToScript: (inout Node.Options) -> Void = { _ in }
+  /// Returns the reason why a `TestCluster` cannot send a request; nil if it can.
+  package var problemWithRequest: (ClientCommand) -> String? = { _ in nil }
 
   package init(
     runs: Int,
@@ -26,13 +32,28 @@ package struct SubjectPreparation<Node: SimulatedNode> {
   }
 
   /// The preparation of `Node`; nil if it is not a `PreparedSubject`.
-  fileprivate static var ofSubject: Self? {
+  static var ofSubject: Self? {
     func preparation<Subject: PreparedSubject>(of subject: Subject.Type) -> Self? {
       subject.preparation as? Self
     }
     guard let subject = Node.self as? any PreparedSubject.Type else { return nil }
     return preparation(of: subject)
   }
+}
+
+/// The parts of a configuration that a `PreparedSubject` sets, and that a test cannot change.
+package struct SubjectTraits: Sendable {
+  /// Adds what the subject needs to the trial of any source. The last argument says whether the
+  /// trial measures latency without faults.
+  package var completeTrial: @Sendable (inout Trial, SimulationConfiguration, Bool) -> Void = {
+    _, _, _ in
+  }
+  /// Returns the sentences that explain the options of a failing trial.
+  package var explainOptions: @Sendable (Trial) -> [String] = { _ in [] }
+  /// The codes that `disabledInvariants` accepts besides those of Raft and its store.
+  package var invariantCodes: [String] = []
+  /// The checks that one would expect of the subject, but that it lacks with these options.
+  package var missingChecks: [String] = []
 }
 
 extension SimulationConfiguration {

@@ -8,7 +8,7 @@
 ///       }
 ///     }
 ///
-/// `invariants` are checked after every step, beside the built-in ones.
+/// `invariants` are checked beside the built-in ones.
 ///
 /// Seeds follow from the name of the test, so that a test meets the same trials every time.
 /// `FEDSIM_SEED` runs one seed, `FEDSIM_RUNS` another number of runs, `FEDSIM_FRESH=1` new seeds,
@@ -26,11 +26,11 @@
 /// in the temporary folder, and comes first next time.
 ///
 /// Throws `UndecidedRuns` if runs used up their budget, `UntestedSubject` if no operation had an
-/// effect, `UnreachedPoints` if no run reached a required point, `FixtureError` and `InvalidTrial`
-/// for fixtures and configurations that cannot be used,
-/// `EnvironmentVariableError` for such a variable. Two calls in one test function meet the same
-/// trials and share their fixtures; a helper that several tests call should hand on their
-/// `#function`.
+/// effect or every fault of a script missed, `UnreachedPoints` if no run reached a required point,
+/// `FixtureError` and `InvalidTrial` for fixtures and configurations that cannot be used, and
+/// `EnvironmentVariableError` for such a variable. Two calls in one test function have the same
+/// seeds, and share the fixtures of their subject. A helper that several tests call should pass on
+/// their `#function`.
 @inlinable @discardableResult public func simulate<Node: SimulatedNode>(
   _ subject: Node.Type, options: Node.Options,
   runs: Int = SimulationConfiguration.runs(for: Node.self),
@@ -66,7 +66,7 @@
 @discardableResult public func simulate(
   _ runner: TrialRunner, runs: Int, _ configuration: SimulationConfiguration, _ site: TestSite
 ) throws -> SimulationSummary {
-  let problems = configuration.problems(runs: runs)
+  let problems = configuration.problems(runs: runs) + runner.invariants.problems
   guard problems.isEmpty else { throw InvalidTrial(problems: problems) }
   var campaign = Campaign(runner, configuration, site, try .current())
   try campaign.run(runs)
@@ -78,6 +78,8 @@
   _ runner: TrialRunner, fixture: String, _ configuration: SimulationConfiguration,
   _ site: TestSite
 ) throws -> SimulationSummary {
+  let problems = runner.invariants.problems
+  guard problems.isEmpty else { throw InvalidTrial(problems: problems) }
   let folder = configuration.fixtures.path(besides: site.filePath)
   let path =
     fixture.hasPrefix("/") ? fixture : (folder.map { $0 + "/" } ?? "") + fixture

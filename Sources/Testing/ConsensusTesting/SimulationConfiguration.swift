@@ -91,7 +91,8 @@ public struct SimulationConfiguration: Sendable {
   public var systemClockPause: Duration? = .seconds(3)
   /// One trial in this many is run twice and compared.
   public var determinismInterval = 50
-  /// The source of trials; nil for `DefaultTrialSource`.
+  /// The source of trials; nil for `DefaultTrialSource`. etcd and a federation complete the trials
+  /// of any source with what their checks need.
   public var source: (any TrialSource)?
   /// Where failing trials are saved; also `.folder(path)` or `.none`.
   public var fixtures: FixtureFolder = .besideTest
@@ -99,6 +100,7 @@ public struct SimulationConfiguration: Sendable {
   public var historyCheck: (@Sendable ([OperationRecord]) -> Finding?)?
   /// The configuration that a `PreparedSubject` had before the test changed it; nil for others.
   @Indirect var prepared: SimulationConfiguration?
+  @Indirect package var subject: SubjectTraits = SubjectTraits()
 
   public init() {}
 
@@ -117,6 +119,12 @@ extension SimulationConfiguration {
   /// The sizes of the clusters that its source draws, as far as that is known.
   var drawnMembers: ClosedRange<Int> { (source as? SwarmSource)?.profile.members ?? members }
 
+  /// Whether the test has replaced the default source of its subject.
+  var hasOwnSource: Bool {
+    guard let source else { return false }
+    return type(of: source) != type(of: defaults.source ?? DefaultTrialSource())
+  }
+
   /// Returns the trial of `seed`, as the source draws it and the other settings change it.
   func trial(seed: UInt64) -> Trial {
     let table = regions?.table(seed: seed)
@@ -124,6 +132,7 @@ extension SimulationConfiguration {
     var settings = table.map(fitted) ?? self
     if isCalm { settings = CalmTrials.configuration(from: settings) }
     var trial = (source ?? DefaultTrialSource()).trial(seed: seed, settings)
+    subject.completeTrial(&trial, settings, isCalm || maximumFaults == 0 && !hasOwnSource)
     table?.place(&trial)
     if isCalm { CalmTrials.calm(&trial, settings) }
     return restricting(trial)
@@ -146,6 +155,17 @@ extension SimulationConfiguration {
     return messageStormLimit.map { StormDetector(limit: $0, timescale: shortest) }
   }
 
+  private func problem(withDisabled code: String) -> String? {
+    let isOfRaft = Invariant(rawValue: code) != nil || ExtendedInvariant(rawValue: code) != nil
+    guard !isOfRaft, !subject.invariantCodes.contains(code) else { return nil }
+    if InvariantTable.federationCodes.contains(code) {
+      return "disabledInvariants has \"\(code)\", which applies only to FederatedCluster"
+    }
+    let example = subject.invariantCodes.isEmpty ? "R8" : "F1"
+    return "disabledInvariants has \"\(code)\", must have only codes as reports print them, "
+      + "such as \"\(example)\""
+  }
+
   /// Everything that no campaign can be drawn from; empty if all is well.
   func problems(runs: Int) -> [String] {
     var found: [String] = []
@@ -158,13 +178,7 @@ extension SimulationConfiguration {
     require(
       systemClockPause.map { .zero...(.seconds(3_600)) ~= $0 } ?? true,
       "systemClockPause must be 0 to 1 hour, or nil")
-    for code in disabledInvariants {
-      require(
-        Invariant(rawValue: code) != nil || ExtendedInvariant(rawValue: code) != nil,
-        "disabledInvariants has \"\(code)\", must have only codes as reports print them, "
-          + "such as \"R8\""
-      )
-    }
+    found += disabledInvariants.compactMap(problem(withDisabled:))
     if case .nodes(let count)? = downLimit {
       require(count >= 0, "downLimit is \(count) nodes, must be 0 or more")
     }

@@ -1,7 +1,7 @@
 import FedsimHostileWorld
 
 /// The summary of a series of randomized trials that found no counterexample.
-public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
+public struct SimulationSummary: Hashable, Sendable {
   /// The number of trials that were generated from seeds.
   public var runs = 0
   /// The number of trials without faults that a test with `regions` or time limits has added.
@@ -19,17 +19,24 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   /// The checks that applied to at least one run; nil before the first run.
   private var applied: Checks?
   /// The checks that a `PreparedSubject` must pass; nil for other subjects.
-  private var preparedChecks: Checks?
-  private var judgments: Judgments = Judgments()
+  private(set) var preparedChecks: Checks?
+  private(set) var judgments: Judgments = Judgments()
+  var scriptedFaults: ScriptedFaults = ScriptedFaults()
   var latencies: RegionLatencies = RegionLatencies()
-  private var handlesDiskErrors = false
+  /// The test, without its line; nil if only a fixture was replayed.
+  var test: TestSite?
+  /// The names of the kinds of faults that the default trials could have had.
+  private(set) var enabledFaults: [String] = []
+  /// The checks that the subject lacks with its options.
+  private(set) var missingChecks: [String] = []
+  private(set) var handlesDiskErrors = false
   private var hasTimeLimits = false
   private var servesOperators = false
-  private var disabledInvariants: [String] = []
+  private(set) var disabledInvariants: [String] = []
   private var hasCommands: Bool = false
   private var hasChangedMembers: Bool = false
   private var customCalled = 0
-  private var customServed = 0
+  private(set) var customServed = 0
   private var othersServed = 0
 
   /// The checks that never applied: they are turned off, no trial exercised them, or the subject
@@ -57,10 +64,10 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   var allRuns: Int { runs + calmRuns + fixtures }
 
   /// Whether the subject has a probe or notes, with which it reports its state to the checks.
-  private var reportsState: Bool { counts.probedRuns > 0 || counts.noteKinds != 0 }
+  var reportsState: Bool { counts.probedRuns > 0 || counts.noteKinds != 0 }
 
   /// The checks that suit the subject, as far as its runs show what kind of protocol it is.
-  private var applicable: Checks {
+  var applicable: Checks {
     var checks: Checks = [.linearizable, .recovers, .deterministic]
     if reportsState { checks.formUnion([.elections, .logs, .durability, .reads, .exactlyOnce]) }
     if counts.noted(.appended) { checks.insert(.flowControl) }
@@ -122,64 +129,6 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     }.filter { !$0.happened }.map(\.name)
   }
 
-  private var unseenFaultsDescription: String {
-    guard !unseenFaults.isEmpty else { return "" }
-    let list = "; faults that never happened: " + unseenFaults.joined(separator: ", ")
-    guard !handlesDiskErrors, preparedChecks == nil, counts.syncsFailed == 0 else { return list }
-    let untested = counts.writesFailed > 0 ? "failed syncs" : "failed writes and syncs"
-    return list + "; \(untested) are not tested: the subject does not declare handlesDiskErrors"
-  }
-
-  /// Says how rare a bug the runs rule out; nil if they are too few. A bug that fails the share
-  /// 3/n of all trials survives n of them with a probability below e^-3, which is under 5%.
-  private var rarestBugDescription: String? {
-    let trials = (runs - unavailable) / 3
-    guard trials >= 2 else { return nil }
-    return "a bug that fails 1 in \(trials) such trials would have been found with 95% probability"
-  }
-
-  public var description: String {
-    func count(_ number: Int, _ singular: String, _ ending: String = "s") -> String {
-      "\(number) \(singular)\(number == 1 ? "" : ending), "
-    }
-    let totals: [String] = [
-      count(runs, "run"), calmRuns == 0 ? "" : count(calmRuns, "calm run"),
-      count(fixtures, "fixture"), count(Int(clamping: events), "event"),
-      count(counts.faultsBegun, "fault"), count(counts.crashes, "crash", "es"),
-      count(counts.writesTorn, "torn write"), count(counts.leaderChanges, "leader change"),
-    ]
-    let measurements: [String?] = [
-      rarestBugDescription, latencies.description, judgments.description,
-    ]
-    return totals.joined()
-      + "\(counts.operationsAnswered) of \(counts.operationsCalled) operations answered"
-      + (counts.operationsUnsupported == 0
-        ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
-      + measurements.compactMap { $0.map { "; \($0)" } }.joined()
-      + (counts.reachedPoints.isEmpty
-        ? "" : "; points reached: " + counts.reachedPoints.prefix(20).joined(separator: ", "))
-      + (unseenDescription.map { "; \($0)" } ?? "")
-      + unseenFaultsDescription
-      + (disabledInvariants.isEmpty
-        ? "" : "; disabled: " + disabledInvariants.joined(separator: ", "))
-      + (reportsState ? "" : "; the subject has no probe or notes, so its state was not checked")
-      + (uncheckedDescription(of: applicable).map { "; \($0)" } ?? "")
-  }
-
-  /// Describes which of `checks`, which time limits and how many custom operations went unchecked;
-  /// nil if none did.
-  func uncheckedDescription(of checks: Checks) -> String? {
-    var gaps = unchecked.intersection(checks)
-    // The name of a single limit says more than that of its group.
-    if judgments.unjudged.contains(where: { $0 != .electionDeadline }) { gaps.remove(.timeLimits) }
-    var names = gaps.names + judgments.unjudged.map(\.rawValue)
-    if uncheckedOperations > 0 {
-      names.append(
-        "\(uncheckedOperations) of \(customServed) custom operations (no model checked them)")
-    }
-    return names.isEmpty ? nil : "not checked: " + names.joined(separator: ", ")
-  }
-
   /// Whether a write or custom operation succeeded or, if none was called, any other operation.
   var hadEffect: Bool {
     counts.writesCalled + customCalled > 0 ? counts.writesDone + customServed > 0 : othersServed > 0
@@ -189,6 +138,11 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     events += run.result.events
     handlesDiskErrors = configuration.handlesDiskErrors
     disabledInvariants = configuration.disabledInvariants
+    enabledFaults = configuration.hasOwnSource ? [] : configuration.faultKinds.map(\.rawValue)
+    if enabledFaults.contains(FaultKind.diskFull.rawValue), handlesDiskErrors {
+      enabledFaults.append("syncFailure")
+    }
+    missingChecks = configuration.subject.missingChecks
     hasCommands = !configuration.commands.isEmpty
     hasTimeLimits = configuration.steadyStateLimits != nil
     preparedChecks = configuration.prepared?.checks
@@ -238,13 +192,20 @@ public struct UnreachedPoints: Error, CustomStringConvertible {
   }
 }
 
-/// The error for a campaign that ran no trial, or in which no operation had an effect.
+/// The error for a campaign that ran no trial, or in which no operation or none of the scripted
+/// faults had an effect.
 public struct UntestedSubject: Error, CustomStringConvertible {
   public var site: TestSite
   /// The counts of the runs that were made.
   public var summary: SimulationSummary
+  var isForLackOfFaults: Bool = false
 
   public var description: String {
+    if isForLackOfFaults, let gap = summary.scriptedFaults.gap {
+      return "\(site.fileID):\(site.line): not checked: \(gap). A fault needs a target at its "
+        + "start, and must begin before the trial's duration ends. To hit a leader, start it "
+        + "with .when(.leaderElected(1)) or at a later time."
+    }
     let prefix = "\(site.fileID):\(site.line): nothing was tested: "
     guard summary.allRuns > 0 else { return prefix + "no trials were run" }
     let counts = summary.counts

@@ -61,9 +61,12 @@ struct Surroundings: Sendable {
 
   private static func flag(_ text: String) -> Bool? { ["0": false, "1": true][text] }
 
-  /// Writes the steps of a failing trial where they are wanted, or else to the temporary folder.
-  /// Returns the path; nil if it cannot be written.
-  func keep(_ steps: [TraceRecord], named name: String) -> String? {
+  /// Writes the trace of `example` if the user asked for it or the report omits steps. Returns its
+  /// path, which is in the temporary folder by default; nil if nothing was written.
+  func keepTrace(of example: Counterexample) -> String? {
+    let steps = example.result.trace
+    guard !steps.isEmpty, trace != nil || FailureReport(example).omitsSteps else { return nil }
+    let name = "fedsim-\(example.result.digest).trace"
     let path = trace ?? FileManager.default.temporaryDirectory.appending(path: name).path
     let text = Data(steps.map { "\($0)\n" }.joined().utf8)
     return (try? traceFile(at: path)?.write(contentsOf: text)) == nil ? nil : path

@@ -3,19 +3,23 @@
 /// It is a function of the trial alone; campaigns, shrinkers and replays all call it.
 public struct TrialRunner {
   @usableFromInline let body: (Trial, Attendance) throws(InvalidTrial) -> RunResult
+  /// Returns a `SteppedRun` of the trial, which has handled no event yet; nil without a world.
+  @usableFromInline let start: ((Trial, Attendance) throws(InvalidTrial) -> AnyObject)?
   @usableFromInline let judge: Judge
   /// Name of the subject's type, for files of failing trials.
   public let subject: String
-  @usableFromInline let hasUserInvariants: Bool
+  @usableFromInline let invariants: InvariantTraits
 
   @inlinable init(
-    judge: Judge, subject: String = "", hasUserInvariants: Bool = false,
-    body: @escaping (Trial, Attendance) throws(InvalidTrial) -> RunResult
+    judge: Judge, subject: String = "", invariants: InvariantTraits = InvariantTraits(),
+    body: @escaping (Trial, Attendance) throws(InvalidTrial) -> RunResult,
+    start: ((Trial, Attendance) throws(InvalidTrial) -> AnyObject)? = nil
   ) {
     self.judge = judge
     self.subject = subject
-    self.hasUserInvariants = hasUserInvariants
+    self.invariants = invariants
     self.body = body
+    self.start = start
   }
 
   /// A runner for `subject`. It checks `invariants` beside the built-in ones.
@@ -58,10 +62,9 @@ public struct TrialRunner {
     invariants: [ClusterInvariant<Node>] = [], watchedBy observer: @escaping (Trial) -> Observer
   ) -> TrialRunner {
     let stormDetector = configuration.stormDetector
-    return TrialRunner(
-      judge: Judge(configuration), subject: "\(Node.self)", hasUserInvariants: !invariants.isEmpty
-    ) {
-      (trial, attendance) throws(InvalidTrial) in
+    func makeWorld(_ trial: Trial, _ attendance: Attendance) throws(InvalidTrial) -> World<
+      Node, Observer
+    > {
       var world = try World(
         subject, trial, options: options, observer: observer(trial),
         recording: attendance.isRecorded,
@@ -69,14 +72,22 @@ public struct TrialRunner {
       world.attend(logListener: attendance.logListener, isCalledOff: attendance.isCalledOff)
       world.watchForStorms(with: stormDetector)
       world.limitDownNodes(to: configuration.downLimit, timescale: configuration.timescale)
-      if !invariants.isEmpty { world.stateCheck = ClusterInvariant.check(invariants, in: trial) }
+      world.install(invariants)
+      return world
+    }
+    return TrialRunner(
+      judge: Judge(configuration), subject: "\(Node.self)", invariants: InvariantTraits(invariants)
+    ) { (trial, attendance) throws(InvalidTrial) in
+      var world = try makeWorld(trial, attendance)
       return world.run()
+    } start: { (trial, attendance) throws(InvalidTrial) in
+      SteppedWorld(try makeWorld(trial, attendance))
     }
   }
 
   /// Returns this runner with another name for its subject.
   package func named(_ subject: String) -> TrialRunner {
-    TrialRunner(judge: judge, subject: subject, hasUserInvariants: hasUserInvariants, body: body)
+    TrialRunner(judge: judge, subject: subject, invariants: invariants, body: body, start: start)
   }
 
   /// Runs `trial` and judges what came of it: the verdict is complete.

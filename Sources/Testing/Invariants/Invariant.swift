@@ -80,6 +80,14 @@ public enum InvariantTable {
   /// The row of the invariant called `name`; nil if there is none.
   public static func row(_ name: String) -> Row? { rows.first { $0.invariant.rawValue == name } }
 
+  /// The codes of the invariants that only federations have, such as "F1".
+  package static var federationCodes: [String] {
+    InvariantDescription.all.map(\.name).filter {
+      $0.first?.isUppercase == true && Invariant(rawValue: $0) == nil
+        && ExtendedInvariant(rawValue: $0) == nil
+    }
+  }
+
   /// Returns the title of the invariant with this code; nil if the catalog has none.
   package static func title(of code: String) -> String? { InvariantDescription.named(code)?.title }
 }

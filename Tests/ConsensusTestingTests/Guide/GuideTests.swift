@@ -15,11 +15,11 @@ final class GuideTests: XCTestCase {
     let summary = try simulate(
       BlockingStorageAdapter<Store>.self, options: .init(), runs: 10, function: "testStore()"
     ) { $0.members = 1...1 }
-    let parts = summary.description.components(separatedBy: "; ").prefix(3)
+    let lines = summary.description.split(separator: "\n").prefix(4)
     let path = "Sources/Testing/Guide/README.md"
     let page = try Repository.text(of: path)
     let current = page.replacing(
-      /```text\n[^`]*```/, with: "```text\n\(parts.joined(separator: ";\n"));\n...\n```",
+      /```text\n[^`]*```/, with: "```text\n\(lines.joined(separator: "\n"))\n...\n```",
       maxReplacements: 1)
     if Pinned.isUpdating { return try Pinned.write(current, to: path) }
     XCTAssertTrue(page == current, "\(path) is out of date. Run .ci/update.")

@@ -49,16 +49,21 @@ struct RegionLatencies: Hashable, Sendable {
     return sorted[rank - 1]
   }
 
-  /// Lists the median write latency from each region; nil if no write was measured.
-  var description: String? {
+  /// Lists the median write latency from each region, or only its range if the regions are many or
+  /// differ between trials; empty if no write was measured.
+  var lines: [String] {
     let medians = writes.keys.sorted().compactMap { region in
-      latency(.p50, from: region, ofReads: false).map { "\($0.roundedText) from \(region)" }
+      latency(.p50, from: region, ofReads: false).map { (region: region, time: $0) }
     }
-    guard !medians.isEmpty else { return nil }
-    let place =
-      leaderRegions.count > 1
-      ? "region \(leaderPosition + 1) of each trial" : leaderRegions.sorted().first
-    let leader = place.map { ", with the leader in \($0)" } ?? ""
-    return "median write latency without faults\(leader): " + medians.joined(separator: ", ")
+    guard let least = medians.map(\.time).min(), let most = medians.map(\.time).max() else {
+      return []
+    }
+    let title = "median write latency without faults"
+    guard leaderRegions.count <= 1, medians.count <= 5 else {
+      return ["\(title): \(least.roundedText) to \(most.roundedText), in \(medians.count) regions"]
+    }
+    let leader = leaderRegions.sorted().first.map { ", with the leader in \($0)" } ?? ""
+    let list = medians.map { "\($0.time.roundedText) from \($0.region)" }
+    return Fold.list(title + leader, list)
   }
 }

@@ -11,6 +11,11 @@ struct CausalPast {
       records = []
       return
     }
+    // What did not happen in time follows from lost messages too.
+    guard !finding.isMissedDeadline else {
+      records = past
+      return
+    }
     // Findings about clients speak of all that clients were told.
     let isOfClients = finding.kind == .client || finding.kind == .liveness
     var isIn = Array(repeating: false, count: last.number + 1)

@@ -27,7 +27,7 @@ struct DiagramCanvas {
 
   /// Returns a line at `time` with the sign of each node in its column.
   func line(at time: SimTime, signs: [Character]) -> [Character] {
-    var line = Array("  " + time.seconds(decimals: 3))
+    var line = Array("  " + time.secondsText(decimals: 3))
     for (i, sign) in signs.enumerated() {
       write(String(sign), at: Self.margin + i * columnWidth, on: &line)
     }

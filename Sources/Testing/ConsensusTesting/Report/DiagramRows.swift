@@ -100,7 +100,7 @@ struct DiagramRows {
     } else {
       canvas.arrow(from: from, to: to, isLost: isLost, on: &line)
     }
-    let sent = detail?.lateSends[record.number].map { ", sent at \($0.seconds(decimals: 3))" }
+    let sent = detail?.lateSends[record.number].map { ", sent at \($0.secondsText(decimals: 3))" }
     append(canvas.captioned(line, caption + (sent ?? ""), signs: signs), for: record)
   }
 

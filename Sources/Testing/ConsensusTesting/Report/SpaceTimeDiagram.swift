@@ -89,7 +89,7 @@ public struct SpaceTimeDiagram {
       for record in records { rows.add(record) }
       return rows.finished()
     }
-    if finding.kind == .liveness || focus.isAboutRaftState {
+    if finding.kind == .liveness && !finding.isMissedDeadline || focus.isAboutRaftState {
       let own = draw(past.filter { $0.client == nil || focus.isOfSlowRequest($0) })
       if own.count > 4 { return own }
     }

@@ -11,9 +11,13 @@ struct ViolationFocus {
   private var selected: Set<Int> = []
   private(set) var indexes: [UInt64] = []
   private var terms: [UInt64] = []
+  /// The numbers of the lines from `io.log`, if they are so few that each marks a notable event.
+  private let rareLogLines: [Int]
 
   init(_ finding: Finding, in records: [TraceRecord]) {
     self.finding = finding
+    let logLines = records.filter { $0.kind == .note && $0.text.hasPrefix("\"") }.map(\.number)
+    rareLogLines = logLines.count <= 5 ? logLines : []
     // Messages write a log position as "5@2" or "index 5", and a term as "term 2".
     let words = finding.message.split { !$0.isLetter && !$0.isNumber && $0 != "@" }
     for (previous, word) in zip(words, words.dropFirst()) where isAboutRaftState {
@@ -46,7 +50,8 @@ struct ViolationFocus {
   }
 
   func relevance(of record: TraceRecord) -> Relevance {
-    if isOfSlowRequest(record) { return .cause }
+    if isOfSlowRequest(record) || rareLogLines.contains(record.number) { return .cause }
+    if finding.isMissedDeadline, record.kind == .result || record.kind == .role { return .context }
     guard isAboutRaftState else { return .low }
     let isInvolved = record.node.map(finding.nodes.contains) ?? false
     switch record.kind {

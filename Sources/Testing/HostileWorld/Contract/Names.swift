@@ -4,7 +4,7 @@
 
   /// `index` must be in 0 ..< `NodeID.limit`.
   @inlinable public init(_ index: Int) {
-    precondition(0..<64 ~= index, "node \(index)")
+    precondition(index >= 0 && index < 64, "node \(index)")
     number = UInt8(truncatingIfNeeded: index)
   }
 
@@ -101,5 +101,12 @@ extension Link: CustomStringConvertible {
     bits &= ~(1 << UInt64(truncatingIfNeeded: node.index))
   }
   /// Its nodes, ascending.
-  public var nodes: [NodeID] { (0..<64).filter { bits >> UInt64($0) & 1 == 1 }.map { NodeID($0) } }
+  public var nodes: [NodeID] {
+    var (nodes, rest): ([NodeID], UInt64) = ([], bits)
+    while rest != 0 {
+      nodes.append(NodeID(rest.trailingZeroBitCount))
+      rest &= rest - 1
+    }
+    return nodes
+  }
 }

@@ -66,19 +66,22 @@ struct LinkConditions: Sendable {
     @usableFromInline var damage: UInt64 = 0
     /// The reason why it was lost.
     @usableFromInline var reason = ""
+
+    /// The `reason` of a message that a `filter` fault has dropped.
+    static let filtered: String = "filtered"
   }
 
   /// Sends the next message, of `bytes` bytes. `missesBroadcast` says that a partial broadcast
   /// would omit this link.
   mutating func send(
-    bytes: Int, kind: @autoclosure () -> String, at now: SimTime, plan shape: QuantileTable,
-    missesBroadcast: Bool
+    bytes: @autoclosure () -> Int, kind: @autoclosure () -> String, at now: SimTime,
+    plan shape: QuantileTable, missesBroadcast: Bool
   ) -> Passage {
     let number = count
     count += 1
     if conditions.isCut { return Passage(reason: "cut") }
     if !conditions.filtered.isEmpty, conditions.filtered.contains(kind()) {
-      return Passage(reason: "filtered")
+      return Passage(reason: Passage.filtered)
     }
     let isDamaged =
       conditions.corruptPPM > 0 && chance(conditions.corruptPPM, .networkCorrupt, number)
@@ -96,7 +99,7 @@ struct LinkConditions: Sendable {
       start += Self.retransmission
     }
     if conditions.bytesPerSecond > 0 {
-      guard let sent = transmit(bytes, from: start) else { return Passage(reason: "queue full") }
+      guard let sent = transmit(bytes(), from: start) else { return Passage(reason: "queue full") }
       start = sent
     }
     var arrival = start + delay(number, shape)

@@ -39,11 +39,12 @@ import FedsimSimKernel
 
   /// Sends the next message of a link.
   @usableFromInline mutating func send(
-    from: NodeID, to: NodeID, bytes: Int, kind: @autoclosure () -> String, at now: SimTime
+    from: NodeID, to: NodeID, bytes: @autoclosure () -> Int, kind: @autoclosure () -> String,
+    at now: SimTime
   ) -> LinkState.Passage {
     let misses = !receivers.isEmpty && missesBroadcast(from: from, to: to, kind: kind(), at: now)
     return links[from.index * count + to.index].send(
-      bytes: bytes, kind: kind(), at: now, plan: shape, missesBroadcast: misses)
+      bytes: bytes(), kind: kind(), at: now, plan: shape, missesBroadcast: misses)
   }
 
   /// Returns whether `to` is beyond a bare quorum of the receivers that `from` can reach.

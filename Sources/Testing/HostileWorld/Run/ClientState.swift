@@ -4,7 +4,7 @@ import FedsimSimKernel
 /// and gives up after its timeout; an unknown outcome retires its process. Under a
 /// session it asks again instead, until there is an answer or the session ends.
 @usableFromInline struct ClientState: Sendable {
-  @usableFromInline let script: ClientScript
+  @usableFromInline var script: ClientScript
   /// Place of the next operation of the script.
   @usableFromInline var position = 0
   /// The node to ask.
@@ -32,6 +32,10 @@ import FedsimSimKernel
   @usableFromInline var extra: [ClientCommand] = []
   /// It must get one more answer for the run to count as recovered.
   @usableFromInline var owesAnswer = false
+  /// Whether it sends a request again after a refusal, or after a timeout under a session.
+  @usableFromInline var retries: Bool = true
+  /// The last response that arrived in time, including refusals.
+  @usableFromInline var lastReply: ClientReply?
   /// Calls made to show recovery.
   @usableFromInline var recoveryCalls: Int64 = 0
 

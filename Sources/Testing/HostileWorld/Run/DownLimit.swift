@@ -91,7 +91,7 @@ extension World {
     {
       doomed.insert(NodeID(i))
     }
-    return downNodes?.allowsFailure(of: node, besides: doomed, at: agenda.now) ?? true
+    return downNodes?.allowsFailure(of: node, besides: doomed, at: present) ?? true
   }
 
   /// Returns those of `targets` that `fault` may hit within the limit on down nodes.

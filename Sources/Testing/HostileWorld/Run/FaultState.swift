@@ -8,6 +8,10 @@
   /// The nodes that were healed.
   @usableFromInline var core = NodeSet()
   var begun: [Bool]
+  /// The IDs of the faults that have taken effect.
+  var effective: [Int] = []
+  /// The IDs of the faults that were meant for a leader, but hit another node.
+  var misdirected: [Int] = []
   var moments: MomentLog = MomentLog()
 
   struct Waiting: Sendable {

@@ -14,8 +14,9 @@ public struct RunCounts: Hashable, Sendable, Codable {
   public var syncsFailed: Int = 0
   /// The disk reads that failed.
   public var readsFailed: Int = 0
+  /// The faults that took effect. One that found no target, such as a leader, does not count.
   public var faultsBegun = 0
-  /// The kinds of faults that began, each a bit by its place among all kinds.
+  /// The kinds of faults that took effect, each a bit by its place among all kinds.
   public private(set) var faultKinds: UInt64 = 0
   /// The number of notes that nodes made for the checks, and of runs in which some node showed a
   /// probe.
@@ -66,7 +67,7 @@ public struct RunCounts: Hashable, Sendable, Codable {
 
   public init() {}
 
-  /// Whether a fault of this kind began.
+  /// Whether a fault of this kind took effect.
   public func met(_ kind: FaultKind) -> Bool { faultKinds & Self.bit(of: kind) != 0 }
 
   /// Whether a fault of this kind overlapped with a partition.

@@ -30,6 +30,10 @@ public struct RunResult: Sendable {
   package var answeredLate: Set<Int> = []
   /// For each client that was not served after the faults, the nodes that it asked, in words.
   package var askedNodes: [Int: String] = [:]
+  /// The IDs of the faults that took effect on their intended target.
+  package var effectiveFaults: [Int] = []
+  /// The name of each `EventualCheck`, with the count 1 if it has passed and 0 otherwise.
+  package var eventualChecks: [Witness] = []
   /// The last probe of each node; nil for one that is down or shows nothing.
   public var probes: [ConsensusProbe?]
   /// The last configuration of voters that each node reported; nil for none.

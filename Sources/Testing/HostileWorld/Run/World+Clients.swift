@@ -126,7 +126,7 @@ extension World {
   @inlinable mutating func answer(
     _ reply: ClientReply, _ id: RequestID, _ logIndex: UInt64?, from i: Int
   ) {
-    if !reply.isRetry { machines[i].lastAnswer = agenda.delivered }
+    if !reply.isRetry { machines[i].lastAnswer = eventCount }
     let number = id.process % (ClientScript.limit + 1)
     guard id.process < Self.overloadProcess,
       let slot = clients.firstIndex(where: { $0.script.id == number })
@@ -169,6 +169,7 @@ extension World {
     digest.combine(7 &+ UInt64(id.process) << 8)
     reply.combine(into: &digest)
     cause = from
+    clients[slot].lastReply = reply
     guard reply.isRetry else {
       if reply == .sessionEnded {
         observer.sessionEnded(history[place], at: now)
@@ -181,6 +182,7 @@ extension World {
       return end(slot, .answered(reply, at: now), reply.description)
     }
     clients[slot].isAsking = false
+    guard clients[slot].retries else { return end(slot, .refused(at: now), reply.description) }
     let followsHint = turnFromNode(slot, after: reply)
     if clients[slot].script.isSticky, !followsHint {
       return end(slot, .refused(at: now), "refused")
@@ -209,7 +211,7 @@ extension World {
   @inlinable mutating func giveUp(_ slot: Int, _ id: RequestID) {
     guard let place = clients[slot].call, history[place].id == id else { return }
     digest.combine(8 &+ UInt64(id.process) << 8)
-    if clients[slot].session != nil {
+    if clients[slot].session != nil, clients[slot].retries {
       if clients[slot].isAsking || trial.revision < 2 { turnFromNode(slot, after: nil) }
       clients[slot].hasMoved = false
       scheduleTimeout(slot, id)
@@ -277,8 +279,6 @@ extension World {
   @inlinable mutating func checkRecovery() {
     guard recovery == .notTried, !clients.contains(where: \.owesAnswer) else { return }
     recovery = .recovered(after: now - (SimTime.zero + trial.duration))
-    let settling = trial.healing?.settling ?? .zero
-    guard settling > .zero else { return settle() }
-    schedule(.world(.settled), at: now + settling, .control, actor: Actors.firstFault - 1)
+    beginSettling()
   }
 }

@@ -136,6 +136,7 @@ extension World {
     _ payload: Payload, _ link: Link, _ cause: Int32, _ reason: String
   ) {
     counts.messagesLost &+= 1
+    if reason == LinkState.Passage.filtered { recordEffectOfFilters(dropping: payload, on: link) }
     guard recorder.isOn else { return }
     recorder.add(
       .lost, at: now, node: link.to, peer: link.from, cause: Int(cause),
@@ -189,6 +190,7 @@ extension World {
     machines[i].armed.removeAll { $0.fault == fault }
     hasArmed = machines.contains { !$0.armed.isEmpty }
     counts.crashesAtSteps += 1
+    recordEffect(of: trial.faults.faults[fault])
     crash(NodeID(i), by: fault)
   }
 }

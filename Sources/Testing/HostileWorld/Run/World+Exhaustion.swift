@@ -10,7 +10,7 @@ extension World {
     }
     sent.append(counts.messagesSent - sent.reduce(0, +))
     storm = stormDetector?.check(
-      sent: sent, nodes: count, operations: counts.operationsCalled, events: agenda.delivered,
+      sent: sent, nodes: count, operations: counts.operationsCalled, events: eventCount,
       at: now)
     isOver = storm != nil
   }
@@ -24,7 +24,9 @@ extension World {
     var hops: [MessageLoop.Hop] = []
     let end = self.end
     for _ in 0..<50_000 {
-      guard !isOver, recorder.records.count < 5_000, let event = agenda.next(by: end) else { break }
+      guard !isOver, recorder.records.count < 5_000, let event = takeNextEvent(by: end) else {
+        break
+      }
       if case .message(let payload, let link, _) = event {
         let hop = MessageLoop.Hop(from: link.from, to: link.to, kind: payload.kindName)
         if tally[hop] == nil { hops.append(hop) }
@@ -49,7 +51,7 @@ extension World {
     recorder = TraceRecorder(isOn: true)
     let end = self.end
     for _ in 0..<200 {
-      guard !isOver, let event = agenda.next(by: end) else { break }
+      guard !isOver, let event = takeNextEvent(by: end) else { break }
       handle(event)
     }
     return mostFrequentRecordedEvents

@@ -36,6 +36,7 @@ extension World {
     case .heal: heal()
     case .deadline: stallIfNotRecovered()
     case .settled: settle()
+    case .eventualCheck(let index): runEventualCheck(index)
     }
   }
 
@@ -48,12 +49,8 @@ extension World {
     faults.begun[index] = true
     let targets = resolve(fault.target, trigger: trigger)
     let hit = withinDownLimit(targets, of: fault)
-    if !hit.isEmpty || hit == targets { counts.begin(fault.kind) }
-    // Faults also meet a partition that begins while they last.
-    if isPartitioned { counts.meetPartition(fault.kind) }
-    if fault.kind.partitions {
-      for other in faults.active { counts.meetPartition(other.fault.kind) }
-    }
+    if takesEffectAtOnce(fault, on: hit) { recordEffect(of: fault) }
+    if fault.target == .leader, lacksElectedLeader(hit) { faults.misdirected.append(fault.id) }
     digest.combine(9 &+ UInt64(fault.id) << 8)
     digest.combine(hit.bits)
     if recorder.isOn {
@@ -125,7 +122,7 @@ extension World {
     }
   }
 
-  private mutating func end(_ index: Int) {
+  mutating func end(_ index: Int) {
     guard !faults.isHealed else { return }
     let id = trial.faults.faults[index].id
     guard faults.active.contains(where: { $0.fault.id == id }) else { return }
@@ -165,7 +162,7 @@ extension World {
   mutating func refresh() {
     network.refresh(faults.active)
     isPartitioned = faults.active.contains(where: \.fault.kind.partitions)
-    downNodes?.record(hasActiveFaults: !faults.active.isEmpty, at: agenda.now)
+    downNodes?.record(hasActiveFaults: !faults.active.isEmpty, at: present)
     release()
     for i in machines.indices {
       let after = NodeConditions(NodeID(i), faults.active)

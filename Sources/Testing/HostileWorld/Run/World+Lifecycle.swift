@@ -15,7 +15,7 @@ extension World {
     machines[i].isUp = true
     machines[i].probe = nil
     machines[i].busyUntil = now
-    downNodes?.recordStart(of: node, at: agenda.now)
+    downNodes?.recordStart(of: node, at: present)
     observer.started(node, incarnation: starts, image: image, at: now)
     if recorder.isOn { cause = recorder.add(.start, at: now, node: node) }
     prepareIO(i)
@@ -43,7 +43,7 @@ extension World {
       cause = recorder.add(kind, at: now, node: node, cause: cause, text, detail: detail)
     }
     observer.stopped(node, at: now)
-    downNodes?.recordStop(of: node, at: agenda.now)
+    downNodes?.recordStop(of: node, at: present)
     checkState(after: node)
   }
 

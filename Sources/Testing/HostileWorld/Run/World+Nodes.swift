@@ -65,10 +65,13 @@ extension World {
     if machines[i].cost > 0 {
       machines[i].busyUntil = now + SimDuration(nanoseconds: machines[i].cost)
     }
-    if downNodes != nil, let node = nodes[i], !node.isInBlockingSync {
-      downNodes?.record(isRecovering: node.isRecoveringFromPeers, of: NodeID(i))
-    }
+    if downNodes != nil { recordRecovery(of: i) }
     if stateCheck != nil { checkState(after: NodeID(i)) }
+  }
+
+  @usableFromInline mutating func recordRecovery(of i: Int) {
+    guard let node = nodes[i], !node.isInBlockingSync else { return }
+    downNodes?.record(isRecovering: node.isRecoveringFromPeers, of: NodeID(i))
   }
 
   @usableFromInline mutating func checkState(after node: NodeID) {

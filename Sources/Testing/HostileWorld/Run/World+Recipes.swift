@@ -73,6 +73,7 @@ extension World {
     let i = node.index
     let isKnown = Node.set(fault.words[0], to: fault.number(.value), in: &options[i])
     guard isKnown, machines[i].isUp, mayStop(node) else { return }
+    recordEffect(of: fault)
     stop(node, .crash, "f\(fault.id) upgrade")
     restart(node, after: fault.duration ?? .milliseconds(100))
   }
@@ -182,7 +183,7 @@ extension World {
   /// All clients were served and whatever was under way has come to rest.
   @usableFromInline mutating func settle() {
     if let healing = trial.healing, healing.settling > .zero, observer.isUnsettled,
-      now < SimTime.zero + trial.duration + healing.limit
+      now < SimTime.zero + trial.duration + healing.limit + longestEventualDelay
     {
       schedule(
         .world(.settled), at: now + healing.settling, .control, actor: Actors.firstFault - 1)

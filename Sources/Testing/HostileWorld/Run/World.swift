@@ -8,9 +8,13 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline typealias Payload = Node.Payload
   @usableFromInline typealias Event = WorldEvent<Node.Payload>
 
-  public let trial: Trial
+  /// The trial, to which a `SteppedWorld` adds faults and requests.
+  public internal(set) var trial: Trial
   public var observer: Observer
   @usableFromInline var agenda: Agenda<Event>
+  /// The time of the last event, unless a `SteppedWorld` has moved it on.
+  @usableFromInline var present: SimTime = .zero
+  @usableFromInline var eventCount: UInt64 = 0
   @usableFromInline var rares = Slab<RareEvent>()
   @usableFromInline var nodes: ContiguousArray<Node?>
   @usableFromInline var machines = Table<Machine<Payload>>()
@@ -50,6 +54,8 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline var downNodes: DownNodes?
   /// A check of all nodes after a step of one. A node that is down is nil.
   public var stateCheck: ((ContiguousArray<Node?>, _ changed: NodeID, SimTime) -> Finding?)?
+  /// The checks that are due some time after the cluster has recovered from its faults.
+  @usableFromInline package var eventualChecks: [EventualCheck<Node>] = []
 
   /// Sets a run up; throws what is wrong with the trial. `listener` hears of each step of a
   /// recorded run as it happens.
@@ -106,24 +112,42 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   }
 
   /// The present.
-  @inlinable public var now: SimTime { agenda.now }
+  @inlinable public var now: SimTime { present }
 
   /// Runs to the end of the trial.
   @inlinable public mutating func run() -> RunResult {
     let end = self.end
     let limit = trial.eventLimit
-    while !isOver, let event = agenda.next(by: end) {
-      digest.combine(agenda.now.nanoseconds)
-      handle(event)
-      if agenda.delivered & 1023 == 0 { checkForStorm() }
-      if observer.hasFinding || agenda.delivered >= limit || isCalledOff?() == true { break }
+    while !isOver, handleNextEvent(by: end) {
+      if hasObserverFinding || eventCount >= limit || isCalledOff?() == true { break }
     }
     return conclude()
   }
 
+  /// Handles the next event, and returns false if none is due by `time`.
+  @inlinable mutating func handleNextEvent(by time: SimTime) -> Bool {
+    guard let event = takeNextEvent(by: time) else { return false }
+    digest.combine(present.nanoseconds)
+    handle(event)
+    if eventCount & 1023 == 0 { checkForStorm() }
+    return true
+  }
+
+  /// Removes the earliest event that is due by `time`, and moves the clock to it.
+  @inlinable @inline(__always) mutating func takeNextEvent(by time: SimTime) -> Event? {
+    guard let event = agenda.next(by: time) else { return nil }
+    present = agenda.now
+    eventCount &+= 1
+    return event
+  }
+
+  /// Whether the observer has found a violation. In a debug build, a mutating method would copy
+  /// the observer to ask it.
+  @inlinable var hasObserverFinding: Bool { observer.hasFinding }
+
   /// The last instant of the run.
   @usableFromInline var end: SimTime {
-    latestDeadline + (trial.healing?.settling ?? .zero)
+    latestDeadline + (trial.healing?.settling ?? .zero) + longestEventualDelay
   }
 
   /// The time by which clients must be served even if a node is still repairing its log.
@@ -162,7 +186,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
         recorder.add(
           .violation, at: finding.time, node: finding.nodes.first, cause: cause, finding.message)
       }
-    } else if agenda.delivered >= trial.eventLimit {
+    } else if eventCount >= trial.eventLimit {
       verdict = .undecided("reached the limit of \(trial.eventLimit) events")
     }
     for from in 0..<trial.nodes {
@@ -173,10 +197,12 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     }
     if machines.contains(where: { $0.probe != nil }) { counts.probedRuns = 1 }
     var result = RunResult(
-      verdict: verdict, digest: digest, events: agenda.delivered, endedAt: now, history: history,
+      verdict: verdict, digest: digest, events: eventCount, endedAt: now, history: history,
       recovery: recovery, counts: counts, trace: recorder.records,
       probes: machines.map { $0.isUp ? $0.probe : nil })
     result.answeredLate = answeredLate
+    result.effectiveFaults = faults.effective.filter { !faults.misdirected.contains($0) }
+    result.eventualChecks = eventualChecks.map { Witness($0.name, $0.hasPassed ? 1 : 0) }
     for client in clients where client.owesAnswer {
       result.askedNodes[client.script.id] = client.route.summary
     }
@@ -197,7 +223,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     _ event: consuming Event, at time: SimTime, _ eventClass: EventClass, actor: Int
   ) -> Agenda<Event>.Ticket {
     let place = trial.ties == .fixed ? eventClass : permuted(eventClass)
-    return agenda.schedule(event, at: max(time, agenda.now), place, actor: ActorID(actor))
+    return agenda.schedule(event, at: time < present ? present : time, place, actor: ActorID(actor))
   }
 
   /// Schedules a rare event.

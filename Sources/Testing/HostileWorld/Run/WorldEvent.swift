@@ -48,6 +48,8 @@ import FedsimSimKernel
   case deadline
   /// The time to settle after the last answer is over.
   case settled
+  /// The `EventualCheck` with this index is due.
+  case eventualCheck(Int)
 }
 
 /// A timer that runs.

@@ -35,6 +35,7 @@ public struct LivenessInvariants: WorldObserver {
   private var lateElections = 0
   /// Whether the core had to elect a leader after the faults, and the deadline applied to that.
   private var hasJudgedElection: Bool = false
+  private var hasJudgedConvergence: Bool = false
   private var isSettled = false
   /// Whether runs end before logs have had time to become equal.
   private var mayDiffer = false
@@ -58,8 +59,14 @@ public struct LivenessInvariants: WorldObserver {
   public var finding: Finding? { found.finding }
   public var hasFinding: Bool { found.isFound }
   public var witnesses: [Witness] {
-    [TimeLimit.electionDeadline.witness(hasJudgedElection ? 1 : 0)]
+    [
+      TimeLimit.electionDeadline.witness(hasJudgedElection ? 1 : 0),
+      Witness(Self.convergence, hasJudgedConvergence ? 1 : 0),
+    ]
   }
+
+  /// The name of the witness that counts the judgments of L4.
+  package static let convergence: String = "trials in which the logs were compared"
 
   // MARK: Watching
 
@@ -218,6 +225,7 @@ public struct LivenessInvariants: WorldObserver {
 
   /// L4: the members in the core hold the same.
   private mutating func checkConvergence(_ core: NodeSet, _ time: SimTime) {
+    hasJudgedConvergence = true
     guard let (site, nodes, text) = difference(core) else { return }
     found.report(.l4, site, at: time, nodes) { text }
   }

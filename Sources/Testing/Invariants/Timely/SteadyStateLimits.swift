@@ -10,8 +10,8 @@ public struct SteadyStateLimits: Hashable, Sendable {
   public var requestLatency: SimDuration?
   /// The maximum time for a follower to receive an entry that its leader has.
   public var replicationLag: SimDuration?
-  /// The maximum duration of a sync on a healthy disk. If it is nil, no steady-state limit is
-  /// checked after a disk has been slowed.
+  /// The longest sync on a healthy disk. This is an assumption, and is not checked. If it is nil,
+  /// no steady-state limit is checked after a disk has been slowed.
   public var syncLatency: SimDuration?
   /// The maximum time for which a leader may stay leader without messages from a quorum. It also
   /// applies under faults, unless they pause or slow the leader or change its clock.

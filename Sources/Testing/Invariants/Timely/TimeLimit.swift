@@ -31,18 +31,32 @@ package enum TimeLimit: String, CaseIterable, Sendable {
     }
   }
 
+  /// What the limit is about, for a reader who has not set it.
+  package var subject: String {
+    switch self {
+    case .requestLatency: "request latency"
+    case .replicationLag: "replication lag"
+    case .stepDownTime: "the time to step down"
+    case .leaderStickiness: "leader stickiness"
+    case .sessionLifetime: "session expiry"
+    case .electionDeadline: "an election after the last fault"
+    }
+  }
+
   /// Returns the witness with which an observer reports `count` judgments of this limit.
   func witness(_ count: Int) -> Witness { Witness(rawValue, count) }
 }
 
 extension SteadyStateLimits {
-  /// The limits that are set.
-  package var declared: [TimeLimit] {
-    let limits: [(name: TimeLimit, value: SimDuration?)] = [
-      (.requestLatency, requestLatency), (.replicationLag, replicationLag),
-      (.stepDownTime, stepDownTime), (.leaderStickiness, leaderStickiness),
-      (.sessionLifetime, sessionLifetime),
-    ]
-    return limits.filter { $0.value != nil }.map(\.name)
+  /// The value of `limit`; nil if it is not set, or is not a steady-state limit.
+  package subscript(limit: TimeLimit) -> SimDuration? {
+    switch limit {
+    case .requestLatency: requestLatency
+    case .replicationLag: replicationLag
+    case .stepDownTime: stepDownTime
+    case .leaderStickiness: leaderStickiness
+    case .sessionLifetime: sessionLifetime
+    case .electionDeadline: nil
+    }
   }
 }

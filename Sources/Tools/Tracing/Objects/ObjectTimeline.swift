@@ -73,7 +73,7 @@ final class ObjectTimeline {
     for (index, entry) in entries.enumerated() {
       let gap = index == 0 ? "" : "+" + (entry.time - entries[index - 1].time).plainText
       lines.append(
-        (entry.time.seconds(decimals: 4) + " s").paddedLeft(to: 13) + gap.paddedLeft(to: 10)
+        (entry.time.secondsText(decimals: 4) + " s").paddedLeft(to: 13) + gap.paddedLeft(to: 10)
           + "  \(plan.shortName(of: entry.cluster).paddedRight(to: width))  \(entry.text)")
     }
     if entries.isEmpty { lines.append("  no client writes or reads this object") }

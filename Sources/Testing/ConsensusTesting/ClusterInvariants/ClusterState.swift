@@ -1,0 +1,70 @@
+import FedsimHostileWorld
+import FedsimSimKernel
+
+/// The nodes of a trial at one instant, as a collection in the order of their IDs. It omits the
+/// nodes that are down, and those whose handler is waiting for a blocking sync.
+public struct ClusterState<Node: SimulatedNode>: RandomAccessCollection {
+  /// The IDs of the nodes in the collection.
+  public let ids: [NodeID]
+  /// The number of initial members, including those that are down.
+  public let memberCount: Int
+  /// All nodes by index. This is the world's own array, so creating a state copies no node.
+  private let all: ContiguousArray<Node?>
+  private let time: SimTime
+  private let clockAccess: ClockAccess?
+
+  public var now: SimTime {
+    clockAccess?.wasRead = true
+    return time
+  }
+
+  init(_ all: ContiguousArray<Node?>, memberCount: Int, now: SimTime) {
+    let ids = all.indices.filter { all[$0]?.isInBlockingSync == false }.map { NodeID($0) }
+    self.init(all, ids: ids, memberCount: memberCount, now: now, clockAccess: nil)
+  }
+
+  /// Creates the state of the nodes `ids`, which must be up.
+  init(
+    _ all: ContiguousArray<Node?>, ids: [NodeID], memberCount: Int, now: SimTime,
+    clockAccess: ClockAccess?
+  ) {
+    self.all = all
+    self.ids = ids
+    self.memberCount = memberCount
+    time = now
+    self.clockAccess = clockAccess
+  }
+
+  public var startIndex: Int { 0 }
+  public var endIndex: Int { ids.count }
+
+  public subscript(position: Int) -> Node {
+    guard let node = all[ids[position].index] else { preconditionFailure("a listed node is down") }
+    return node
+  }
+
+  /// Returns the node with this ID; nil if the collection omits it.
+  public subscript(id: NodeID) -> Node? { ids.contains(id) ? all[id.index] : nil }
+
+  /// Returns whether `condition` holds for every two different nodes, in both orders.
+  public func allPairs(satisfy condition: (Node, Node) -> Bool) -> Bool {
+    // In a debug build, these loops are several times as fast as those over ranges.
+    let count = endIndex
+    var first = 0
+    while first < count {
+      let node = self[first]
+      var second = 0
+      while second < count {
+        if first != second, !condition(node, self[second]) { return false }
+        second += 1
+      }
+      first += 1
+    }
+    return true
+  }
+}
+
+/// Records whether a condition has read `ClusterState.now`.
+final class ClockAccess {
+  var wasRead: Bool = false
+}
