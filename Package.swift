@@ -366,7 +366,7 @@ let package = Package(
     tests("SimEngineTests", needs: ["SimEngine", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("ClusterTestingTests", needs: ["ClusterTesting", "TestSupport"]),
-    tests("ConsensusProperties", needs: ["ClusterTesting", "TestSupport"], asUser: true),
+    tests("ConsensusProperties", needs: ["ClusterTesting"], asUser: true),
     tests("ScenarioTestingTests", needs: ["ScenarioTesting", "TestSupport"], asUser: true),
     tests("ReleasedLibraryTests", needs: ["ClusterTesting", "ScenarioTesting"], asUser: true),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),

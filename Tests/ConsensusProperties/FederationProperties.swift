@@ -1,5 +1,4 @@
 import ClusterTesting
-import FedsimTestSupport
 import XCTest
 
 /// Properties of fedsim's federation on random cloud regions, under network, disk, clock and
@@ -11,15 +10,22 @@ final class FederationProperties: XCTestCase {
   private func check(
     _ property: Property, under strategy: FederatedCluster.Strategy, function: String = #function
   ) throws {
-    let runs = LongRun.isFull ? 40 : 1
     try simulate(
-      FederatedCluster.self, options: .init(strategy), runs: runs, invariants: [property],
+      FederatedCluster.self, options: .init(strategy), runs: 1, invariants: [property],
       function: function
     ) {
-      ($0.regions, $0.fixtures) = (.any(3), .none)
+      $0.regions = .any(3)
       // Other tests check determinism, which would run the only trial twice.
       $0.checks.remove(.deterministic)
     }
+  }
+
+  func testEveryClusterDiscoversExactlyTheExporters() throws {
+    let property = Property.eventually("discovery converges", within: .seconds(15)) { clusters in
+      let exporters = clusters.filter(\.exportsService).map(\.id)
+      return clusters.allSatisfy { $0.discoveredClusters == exporters }
+    }
+    try check(property, under: .gossip)
   }
 
   func testACopyHasOnlyValuesThatItsOwnerHasHeld() throws {

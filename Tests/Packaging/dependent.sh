@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Builds and tests a package that depends on this checkout through a git URL. Its targets have the
-# names that fedsim's targets would have without their prefix. It runs the README's test. With
-# --scenarios, it also runs the guide's and the tutorial's tests of ScenarioTesting, which builds the
-# simulator again.
+# names that fedsim's targets would have without their prefix. It runs the README's test and
+# the examples in ConsensusProperties. With --scenarios, it also runs the guide's and the tutorial's
+# tests of ScenarioTesting, which builds the simulator again.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 unset FEDSIM_WARNINGS_AS_ERRORS FEDSIM_RUNS FEDSIM_SEED
@@ -54,6 +54,7 @@ example() {
 }
 # Seeds follow from a test's module and file, so these have the names that the manual uses.
 example README.md 1 >Tests/MyTests/EtcdTests.swift
+cp "$root"/Tests/ConsensusProperties/*.swift Tests/MyTests
 tutorial=Sources/Documentation/tutorial.md
 
 if [ $# = 1 ]; then
@@ -121,6 +122,7 @@ check_quotation() {
 # A plain `swift test` would also build fedsim's programs, which takes minutes.
 swift build --product userPackageTests >log 2>&1 || fail
 check DependentTests 'Executed 1 test, with 0 f'
+check 'RaftExamples|FederationExamples' 'Executed [1-9][0-9]* tests, with 0 f'
 check EtcdTests 'Executed 1 test, with 0 f'
 check_quotation README.md
 if [ $# = 1 ]; then
