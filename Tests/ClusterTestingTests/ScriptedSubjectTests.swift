@@ -122,6 +122,38 @@ final class ScriptedSubjectTests: XCTestCase {
     }
   }
 
+  func testARestartedHubLeavesObjectsWhereTheyAre() throws {
+    for strategy in [FederatedCluster.Strategy.hubPull, .pushedKarmada] {
+      for seed in 1...LongRun.choose(quick: UInt64(1), sample: 3, long: 20) {
+        var clusters = try TestCluster(
+          FederatedCluster.self, options: .init(strategy), members: 4, seed: seed)
+        try clusters.send(.put(key: 0, value: 5), to: NodeID(0))
+        try clusters.run(for: .seconds(2))
+        let before = clusters.nodes.map { $0.value(ofObject: 0) == nil ? nil : Int64(7) }
+        clusters.restart(NodeID(0))
+        try clusters.send(.put(key: 0, value: 7), to: NodeID(0))
+        try clusters.run(for: .seconds(5))
+        XCTAssertEqual(clusters.nodes.map { $0.value(ofObject: 0) }, before, "seed \(seed)")
+        XCTAssertThrowsError(try clusters.run(until: { _ in false }, within: .zero)) {
+          XCTAssertTrue("\($0)".contains("n1: holds [k0 = 7]"), "\($0)")
+        }
+      }
+    }
+  }
+
+  func testASpareCanJoinEtcd() throws {
+    var etcd = try TestCluster(EtcdMember.self, options: .init()) { $0.spares = 1 }
+    try etcd.run(for: .seconds(3))
+    let (leader, spare) = (try XCTUnwrap(etcd.nodes.first(where: \.isLeader)).id, NodeID(3))
+    try etcd.send(.put(key: 0, value: 1), to: leader)
+    for command in ["addLearner", "promote"] {
+      XCTAssertEqual(try etcd.send(.admin(name: command, node: spare, value: 0), to: leader), .done)
+      try etcd.run(for: .seconds(1))
+    }
+    XCTAssertEqual(etcd.nodes[spare]?.role, .follower)
+    XCTAssertEqual(etcd.nodes[spare]?.value(ofKey: 0), 1)
+  }
+
   func testAClusterFindsAMutantOfEtcd() throws {
     var options = EtcdMember.Options()
     options.mutants = [try XCTUnwrap(Catalogue[named: "voteBeforeSync"])]

@@ -1,4 +1,5 @@
 import ConsensusTesting
+import FedsimTestSupport
 import XCTest
 
 /// Invariants that must hold after the faults have ended.
@@ -32,7 +33,7 @@ final class EventuallyTests: XCTestCase {
     let summary = try simulate(Copier.self, options: .init(), runs: 10, invariants: [converged]) {
       $0.faultKinds = [.cut, .loss]
     }
-    assertMentions(summary, "judged: 10 trials by \"copies are equal\"")
+    assertMentions(summary, "judged: 10 runs by \"copies are equal\"")
   }
 
   func testAProtocolThatNeverSendsFailsAndShrinksToOneWrite() throws {
@@ -41,6 +42,22 @@ final class EventuallyTests: XCTestCase {
     XCTAssertEqual(example.trial.faults.faults, [])
     XCTAssertEqual(example.trial.clients.flatMap(\.operations).count, 1)
     for part in ["LIVENESS", "n2: [:]", "put k"] { assertMentions(example, part) }
+  }
+
+  /// The same deadline is also missed at the start, before any election.
+  func testShrinkingKeepsAClientSoThatTheClusterHasStarted() throws {
+    try LongRun.require()
+    typealias Raft = BlockingStorageAdapter<SmallRaft>
+    let early = ClusterInvariant<Raft>.eventually("an early leader", within: .milliseconds(50)) {
+      $0.contains { $0.probe?.role == .leader && $0.probe?.term ?? 0 <= 2 }
+    }
+    let example = try failure {
+      try simulate(Raft.self, options: .init(), runs: 10, invariants: [early]) {
+        ($0.members, $0.faultKinds, $0.load.operations) = (3...3, [.crash], 5)
+        ($0.fixtures, $0.systemClockPause, $0.shrinkLimit) = (.none, nil, 60)
+      }
+    }
+    XCTAssertTrue(example.result.probes.contains { $0?.term ?? 0 > 2 }, "\(example)")
   }
 
   /// The last write happens at the recovery, and is copied at the next whole second.

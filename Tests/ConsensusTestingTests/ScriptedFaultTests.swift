@@ -15,6 +15,7 @@ final class ScriptedFaultTests: XCTestCase {
     Fault(id: 1, .cut, follower, at: second, for: .zero),
     Fault(id: 1, .cut, .groups([[NodeID(0), NodeID(1), NodeID(2)]]), at: second),
     Fault(id: 1, .pause, .trigger, at: second),
+    Fault(id: 1, .delay, .all, at: second), Fault(id: 1, .clockDrift, .all, at: second),
     Fault(id: 1, .restart, follower, at: second),
     Fault(id: 1, .filter, .all, at: second, words: ["misspelled"]),
     Fault(id: 1, .upgrade, .all, at: second, words: ["unknown"]),

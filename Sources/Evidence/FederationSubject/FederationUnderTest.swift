@@ -71,7 +71,9 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
     }
     self.agentCatalogue = agentCatalogue
     let cluster = ClusterID(id.index)
-    var setup = options.setup(of: count, tieSeed: io.uniform(below: 1 << 53))
+    // In a trial, a restarted hub breaks ties differently, which moves objects between clusters.
+    let tieSeed = options.isScripted ? 0 : io.uniform(below: 1 << 53)
+    var setup = options.setup(of: count, tieSeed: tieSeed)
     calls = RemoteCallChecker(setup.agents, clusterCount: count)
     sends = ResendChecker(setup.watches, clusterCount: count)
     options.mutant?.inject(into: &setup, isHub: cluster == setup.center)

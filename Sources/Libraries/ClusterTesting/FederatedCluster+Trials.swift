@@ -12,6 +12,11 @@ extension FederatedCluster: PreparedSubject {
     preparation.problems = problems
     preparation.runner = runner
     preparation.stateVersion = { $0.revision }
+    preparation.describe = { cluster in
+      let held = objects.compactMap { key in cluster.value(ofObject: key).map { "k\(key) = \($0)" }
+      }
+      return "holds [\(held.joined(separator: ", "))], has discovered \(cluster.discoveredClusters)"
+    }
     preparation.adaptToScript = { $0.isScripted = true }
     preparation.problemWithRequest = problem(withRequest:)
     return preparation

@@ -129,9 +129,11 @@ struct Campaign {
         Surroundings.announce("\(site.key): \(gaps)")
       }
     }
-    // By default everything is asked for that a subject can show.
-    let isDefault = configuration.checks == configuration.defaults.checks
-    let asked = isDefault ? [] : configuration.checks.subtracting(.referenceModel)
+    // A test that still has the checks which only etcd can show has not chosen its own.
+    let checks = configuration.checks
+    let isDefault =
+      checks == configuration.defaults.checks || checks.isSuperset(of: [.store, .referenceModel])
+    let asked = isDefault ? [] : checks.subtracting(.referenceModel)
     if summary.runs + summary.calmRuns > 0, let gaps = summary.warning(about: asked) {
       Surroundings.announce("\(site.key): \(gaps)")
     }

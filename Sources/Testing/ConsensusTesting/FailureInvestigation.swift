@@ -127,6 +127,10 @@ final class FailureInvestigation {
       if trial == first.trial {
         return .init(failure: TrialFailure(original.finding), events: original.result.events)
       }
+      // Without a client, the deadline would count from a cluster that may not have started yet.
+      if original.finding.isMissedDeadline, first.trial.hasOperations, !trial.hasOperations {
+        return .init(failure: nil, events: 0)
+      }
       let run =
         mayRerun(withinShare: share)
         ? rerun(trial, recording: first.trap != nil, share: share) : nil
@@ -206,5 +210,12 @@ final class FailureInvestigation {
       addRemark("a rerun did not finish and was abandoned; \(reason)")
       return nil
     }
+  }
+}
+
+extension Trial {
+  /// Whether some client must be served after the faults.
+  fileprivate var hasOperations: Bool {
+    clients.contains { !$0.isSticky && !$0.operations.isEmpty }
   }
 }

@@ -59,7 +59,7 @@ public struct FailureReport {
         "if your protocol is only slow to recover, for example while it repairs a log, raise "
           + "recoveryLimit")
     }
-    if finding.isMissedDeadline {
+    if finding.isMissedDeadline, !example.isScripted {
       notes.append("if the nodes are only slow to get there, raise `within`")
     }
     if finding.invariant == "Trap", example.hasUserInvariants {
@@ -206,6 +206,7 @@ public struct FailureReport {
 
   /// Returns the time and the event at which `fault` began; nil if it is not tied to an event.
   private func moment(of fault: Fault, _ begin: TraceRecord) -> String? {
+    guard !example.isScripted else { return nil }
     guard begin.detail.isEmpty else { return "at \(begin.time.text), \(begin.detail)" }
     guard case .at = fault.start, begin.time - .zero > SimDuration(nanoseconds: 1) else {
       return nil

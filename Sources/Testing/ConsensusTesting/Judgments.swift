@@ -83,7 +83,7 @@ struct Judgments: Hashable, Sendable {
     let judgedLimits = ownLimits.isEmpty ? [] : TimeLimit.allCases.filter { count(of: $0) > 0 }
     let ofLimits = judgedLimits.map { "\(count(of: $0).counting($0.unit)) by \($0.rawValue)" }
     let ofInvariants = eventualChecks.filter { $0.count > 0 }.map {
-      "\($0.count.counting("trial")) by \"\($0.what)\""
+      "\($0.count.counting("run")) by \"\($0.what)\""
     }
     return ofInvariants + ofLimits
   }

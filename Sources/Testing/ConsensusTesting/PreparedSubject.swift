@@ -18,6 +18,8 @@ package struct SubjectPreparation<Node: SimulatedNode> {
   package var runner: RunnerFactory?
   /// Returns a number that changes whenever a step changes what an invariant can read of a node.
   package var stateVersion: ((Node) -> UInt64)?
+  /// Returns what a `TestCluster` shows of each node by default when a condition does not hold.
+  package var describe: ((Node) -> Any)?
   /// Adapts the options to a `TestCluster`, in which the subject must do only what it is told.
   package var adaptToScript: (inout Node.Options) -> Void = { _ in }
   /// Returns the reason why a `TestCluster` cannot send a request; nil if it can.

@@ -30,7 +30,7 @@ extension SimulationSummary: CustomStringConvertible {
     if fixtures > 0 { parts.append(fixtures.counting("fixture")) }
     parts.append(counts.faultsBegun.counting("fault"))
     parts.append(counts.crashes.counting("crash", pluralEnding: "es"))
-    if counts.probedRuns > 0 { parts.append(counts.leaderChanges.counting("leader change")) }
+    if counts.probedRuns > 0 { parts.append(counts.leaderChanges.counting("election")) }
     return parts.joined(separator: ", ")
   }
 

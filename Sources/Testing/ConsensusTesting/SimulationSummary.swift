@@ -202,9 +202,9 @@ public struct UntestedSubject: Error, CustomStringConvertible {
 
   public var description: String {
     if isForLackOfFaults, let gap = summary.scriptedFaults.gap {
-      return "\(site.fileID):\(site.line): not checked: \(gap). A fault needs a target at its "
-        + "start, and must begin before the trial's duration ends. To hit a leader, start it "
-        + "with .when(.leaderElected(1)) or at a later time."
+      return "\(site.fileID):\(site.line): not checked: \(gap). A fault must begin before the "
+        + "trial's duration ends, last some time, have an amount, and find its target: a leader "
+        + "exists only after an election, and a restart needs a node that is down."
     }
     let prefix = "\(site.fileID):\(site.line): nothing was tested: "
     guard summary.allRuns > 0 else { return prefix + "no trials were run" }

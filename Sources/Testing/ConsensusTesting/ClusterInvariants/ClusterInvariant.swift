@@ -81,12 +81,10 @@ public struct ClusterInvariant<Node: SimulatedNode> {
   func finding(
     _ kind: FindingClass, in state: ClusterState<Node>, when moment: String, nodes: [NodeID]
   ) -> Finding {
-    let shown = describe.map { describe in
-      zip(state.ids, state).map { "\n\($0): \(describe($1))" }.joined()
-    }
+    let shown = state.lines(showing: describe)
     return Finding(
       kind, Finding.userInvariant, site: name,
-      "\"\(name)\" does not hold \(moment)" + (shown ?? ""), at: state.now, nodes: nodes)
+      "\"\(name)\" does not hold \(moment)" + shown, at: state.now, nodes: nodes)
   }
 }
 

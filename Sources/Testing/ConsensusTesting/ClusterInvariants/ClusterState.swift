@@ -62,6 +62,12 @@ public struct ClusterState<Node: SimulatedNode>: RandomAccessCollection {
     }
     return true
   }
+
+  /// Returns a line break and a description for each node; nothing without `describe`.
+  func lines(showing describe: ((Node) -> Any)?) -> String {
+    guard let describe else { return "" }
+    return zip(ids, self).map { "\n\($0): \(describe($1))" }.joined()
+  }
 }
 
 /// Records whether a condition has read `ClusterState.now`.

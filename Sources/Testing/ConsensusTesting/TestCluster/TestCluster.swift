@@ -45,18 +45,22 @@ public struct TestCluster<Node: SimulatedNode> {
   }
 
   /// Runs until `condition` holds, which may be at once. Throws a `Counterexample` if that takes
-  /// longer than `within`; the cluster can then still continue.
+  /// longer than `within`; the cluster can then still continue. The report prints what `showing`
+  /// returns for each node.
   public mutating func run(
-    until condition: (ClusterState<Node>) -> Bool, within: SimDuration, fileID: String = #fileID,
-    line: Int = #line
+    until condition: (ClusterState<Node>) -> Bool, within: SimDuration,
+    showing: ((Node) -> Any)? = nil, fileID: String = #fileID, line: Int = #line
   ) throws {
     let (script, site) = (ownScript(), script.site(fileID, line))
     let hasHeld = try script.advance(by: within, site) { condition(script.state) }
     guard !hasHeld else { return }
     let state = script.state
+    let deadline = within == .zero ? "" : " within \(within)"
+    let shown = state.lines(showing: showing ?? SubjectPreparation<Node>.ofSubject?.describe)
     let finding = Finding(
       .liveness, Finding.userInvariant, site: "run(until:)",
-      "the condition of run(until:) did not hold within \(within)", at: state.now, nodes: state.ids)
+      "the condition of run(until:) did not hold" + deadline + shown, at: state.now,
+      nodes: state.ids)
     throw script.counterexample(finding, site)
   }
 

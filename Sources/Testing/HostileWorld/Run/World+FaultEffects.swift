@@ -12,7 +12,7 @@ extension World {
       return hit.nodes.contains { machines[$0.index].isUp || fault.number(.wipe) != 0 }
     case .restart: return hit.nodes.contains { !machines[$0.index].isUp }
     case .overload: return true
-    default: break
+    default: if fault.hasNoAmount { return false }
     }
     let rule = fault.kind.rule
     let isHealedAtOnce = trial.healing != nil && now - .zero >= trial.duration
@@ -58,6 +58,21 @@ extension World {
       if active.hits(link.from.index, link.to.index), active.fault.words.contains(kind) {
         recordEffect(of: active.fault)
       }
+    }
+  }
+}
+
+extension Fault {
+  /// Whether its numbers make the fault do nothing, as for a delay that adds no time.
+  fileprivate var hasNoAmount: Bool {
+    switch kind {
+    case .delay, .diskSlow:
+      number(.addNs) == 0 && number(.meanNs) == 0 && number(.scalePPM) == 1_000_000
+    case .loss, .duplicate, .corrupt, .diskReadError: number(.ratePPM) == 0
+    case .clockDrift: number(.driftPPM) == 0
+    case .clockStep, .clockJump: number(.stepNs) == 0
+    case .slowCPU: number(.costNs) == 0
+    default: false
     }
   }
 }
