@@ -8,13 +8,14 @@ final class FederationProperties: XCTestCase {
   private typealias Property = ClusterInvariant<FederatedCluster>
 
   private func check(
-    _ property: Property, under strategy: FederatedCluster.Strategy, function: String = #function
+    _ property: Property, under strategy: FederatedCluster.Strategy,
+    faults: [FaultKind] = FaultKind.defaults, function: String = #function
   ) throws {
     try simulate(
       FederatedCluster.self, options: .init(strategy), runs: 1, invariants: [property],
       function: function
     ) {
-      $0.regions = .any(3)
+      ($0.regions, $0.faultKinds) = (.any(3), faults)
       // Other tests check determinism, which would run the only trial twice.
       $0.checks.remove(.deterministic)
     }
@@ -34,7 +35,8 @@ final class FederationProperties: XCTestCase {
       if let value = clusters[NodeID(0)]?.value(ofObject: 0) { written.insert(value) }
       return clusters.compactMap { $0.value(ofObject: 0) }.allSatisfy(written.contains)
     }
-    try check(property, under: .peerWatch)
+    // An owner that crashes within a step can send a value that no invariant has seen it hold.
+    try check(property, under: .peerWatch, faults: FaultKind.defaults.filter { $0 != .crashAtStep })
   }
 
   func testAHubNeverGivesASecretToTheClusterThatMustNotHaveIt() throws {
