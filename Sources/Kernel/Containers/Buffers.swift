@@ -2,12 +2,7 @@
 
 extension Array {
   /// Removes all elements and keeps the capacity.
-  @_transparent package mutating func empty() {
-    // Most buffers are already empty, and a debug build then makes no call.
-    if count > 0 { removeElements() }
-  }
-
-  @inlinable @inline(__always) mutating func removeElements() {
+  @inlinable @inline(__always) package mutating func empty() {
     if count > 8 { return removeAll(keepingCapacity: true) }
     while count > 0 { removeLast() }
   }
