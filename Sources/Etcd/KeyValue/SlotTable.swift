@@ -53,7 +53,7 @@ struct SlotTable: Sendable {
     var order: [Int]?
 
     mutating func next() -> Int? {
-      // `popFirst` is generic, and takes ten times as long in a debug build.
+      // `popFirst` is generic, and slow in a debug build.
       let (first, end) = (range.lowerBound, range.upperBound)
       guard first < end else { return nil }
       range = unsafe Range(uncheckedBounds: (first + 1, end))

@@ -24,6 +24,7 @@ public struct Store: Sendable {
     var watchableFrom: Revision = Revision(0)
   }
 
+  // A debug build copies all of `state` to read one field, so hot getters use `_state` instead.
   @CopyOnWrite private var state: State
 
   public var options: StoreOptions { state.options }

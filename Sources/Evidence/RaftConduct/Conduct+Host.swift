@@ -55,7 +55,7 @@ extension Conduct {
     at now: SimTime
   ) {
     var isTaken = input == nil
-    // A debug build takes several times as long for a loop over a range.
+    // A loop over a range is generic, and slow in a debug build.
     var place = 0
     while place < notes.count {
       if let input, !isTaken { isTaken = notes[place].step.takes(input) }

@@ -117,8 +117,8 @@ extension RaftUnderTest {
       books: &books, output: &output)
   }
 
-  /// Whether the member has responded to a request, or has changed its role, after which the mutant
-  /// `refusesWhatIsUnderway` does.
+  /// Whether the member may have responses for clients. A change of role counts, because the mutant
+  /// `refusesWhatIsUnderway` rejects pending writes when its leader steps down.
   var hasResponses: Bool {
     mutating get {
       output.writes.count + output.reads.count + output.refusals.count + output.membership.count

@@ -90,7 +90,7 @@ struct Campaign {
       for run in try guarded.run(next.map(\.seed), draw: draw()) {
         guarded.progress.position = (total - waiting.count + 1, total)
         waiting.removeFirst()
-        // A calm trial exercises nothing that the trial with the same number does not.
+        // Only the trial after a calm one is repeated to check determinism.
         let repeats = alike.isEmpty && !CalmTrials.includes(run.seed, configuration)
         try settle(run, file: nil, repeats: repeats)
       }
@@ -129,7 +129,7 @@ struct Campaign {
         Surroundings.announce("\(site.key): \(gaps)")
       }
     }
-    // A test that still has the checks which only etcd can show has not chosen its own.
+    // A test that has kept `store` and `referenceModel` started from `all`, and chose no checks.
     let checks = configuration.checks
     let isDefault =
       checks == configuration.defaults.checks || checks.isSuperset(of: [.store, .referenceModel])

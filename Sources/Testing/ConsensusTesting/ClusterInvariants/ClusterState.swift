@@ -48,7 +48,7 @@ public struct ClusterState<Node: SimulatedNode>: RandomAccessCollection {
 
   /// Returns whether `condition` holds for every two different nodes, in both orders.
   public func allPairs(satisfy condition: (Node, Node) -> Bool) -> Bool {
-    // In a debug build, these loops are several times as fast as those over ranges.
+    // A loop over a range is generic, and slow in a debug build.
     let count = endIndex
     var first = 0
     while first < count {
