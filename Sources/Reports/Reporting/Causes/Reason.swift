@@ -54,3 +54,10 @@ package struct Reason: Equatable {
       part: breakdown.hasLead ? "\(time) beyond the other waits" : isOutage ? "\(time) of it" : nil)
   }
 }
+
+extension Outcome {
+  /// Returns the words for the `cause` of a stale answer, such as "because of the partition".
+  package func reasonOfStaleAnswer(_ cause: String, about name: String) -> String {
+    Reason(causeOfWrongAnswer(cause, service: name), in: self).brief
+  }
+}

@@ -22,8 +22,8 @@ package enum Style: Hashable, Sendable {
 
 /// Text in one style: a part of a line, or a table cell.
 package struct Span: Equatable, Sendable {
-  var text: String
-  var style: Style
+  package var text: String
+  package var style: Style
 
   package init(_ text: String, _ style: Style = .plain) {
     self.text = text
@@ -33,16 +33,16 @@ package struct Span: Equatable, Sendable {
 
 /// One line of a report.
 package struct Line: Equatable, Sendable {
-  var spans: [Span]
+  package var spans: [Span]
 
-  init(_ spans: [Span] = []) { self.spans = spans }
+  package init(_ spans: [Span] = []) { self.spans = spans }
   package init(_ text: String, _ style: Style = .plain) { spans = [Span(text, style)] }
 
-  static let blank = Line()
+  package static let blank = Line()
 
-  var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
+  package var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
 
-  mutating func append(_ text: String, _ style: Style = .plain) {
+  package mutating func append(_ text: String, _ style: Style = .plain) {
     spans.append(Span(text, style))
   }
 

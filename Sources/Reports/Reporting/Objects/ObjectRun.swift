@@ -41,7 +41,7 @@ extension ExpectRule {
 
 extension ObjectHistory.Condition {
   /// The words for the condition in a strip or a table.
-  var text: String {
+  package var text: String {
     switch self {
     case .current, .stale, .behind, .down, .unreachable, .gone, .missing: rawValue
     case .podsGone: "pods gone"
@@ -60,7 +60,7 @@ extension ObjectHistory.Condition {
 
 extension ObjectHistory.Period {
   /// The words for the condition, with the clusters that it concerns.
-  var conditionText: String {
+  package var conditionText: String {
     guard let affected else { return condition.text }
     return switch condition {
     case .podsGone: "pods in \(affected) gone"
