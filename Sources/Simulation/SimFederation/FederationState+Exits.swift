@@ -40,8 +40,10 @@ extension FederationState {
     // The agent of a Kubernetes cluster starts with that cluster's next notice.
     case .leads, nil: break
     }
+    // Until the next fault, every renewal would succeed, so they need not be simulated.
     if transport.hubLeases[cluster].isRenewing, engine.disruptions.activeCount == 0,
-      !transport.isFull[hub], engine.plan.steps.isEmpty
+      !transport.isFull[hub], engine.plan.steps.isEmpty,
+      engine.groups[hub].plan.skipsIdleHeartbeats != false
     {
       transport.hubLeases[cluster].nextCall = nil
     }

@@ -153,7 +153,8 @@ extension ScenarioSchema {
         "Whether to save time by not simulating the heartbeats of an idle cluster. It applies only "
           + "to a cluster within one region that has no leases and no packet loss, and whose "
           + "heartbeats no fault or step can delay. Under `kubernetes.etcd`, it also skips most "
-          + "Lease renewals of healthy nodes while the control plane is steady."),
+          + "Lease renewals of healthy nodes while the control plane is steady. If a hub sets it "
+          + "to false, the Lease renewals of its agents are also simulated between faults."),
       Key.stored(
         "snapshotEvery", \.snapshotEvery, .integer(1...100_000_000),
         fallback: "{default}, or \(EtcdVersion(minor: 5, patch: 0).snapshotEvery) before etcd 3.6",
