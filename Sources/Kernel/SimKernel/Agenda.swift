@@ -72,6 +72,14 @@ public struct Agenda<Event> {
     return true
   }
 
+  /// Calls `visit` for every waiting event. The order is repeatable, but not that of their times.
+  @inlinable package func forEachPending(_ visit: (Event, SimTime) -> Void) {
+    heap.forEachRank { rank, slot in
+      guard case let event?? = events[slot] else { return }
+      visit(event, SimTime(nanoseconds: Int64(truncatingIfNeeded: rank >> 64)))
+    }
+  }
+
   /// Removes the earliest event due by `limit`, if any, and moves `now` to its instant. O(log n).
   @inlinable public mutating func next(by limit: SimTime) -> Event? {
     guard limit.nanoseconds >= 0 else { return nil }

@@ -40,6 +40,13 @@
     rise(rank, slot: slot, from: count &- 1)
   }
 
+  /// Calls `visit` for every rank, in the order of the heap's memory.
+  @inlinable func forEachRank(_ visit: (_ rank: UInt128, _ slot: UInt32) -> Void) {
+    for index in (isRootEmpty ? 1 : 0)..<count {
+      unsafe visit(storage.ranks[index], storage.slots[index])
+    }
+  }
+
   /// Removes and returns the first rank, unless it is greater than `limit`.
   @inlinable @inline(__always) mutating func popFirst(by limit: UInt128) -> (
     rank: UInt128, slot: UInt32

@@ -38,6 +38,15 @@ extension FederationState {
     return ready.indices.first { directory.endpoints(of: $0, in: owner) == key }
   }
 
+  /// Returns the message that `event` will deliver, with the regions of both agents; nil if it is
+  /// another kind of event.
+  package func message(deliveredBy event: FederationEvent) -> (AgentMessage, from: Int, to: Int)? {
+    guard case .messageArrived(let slot) = event, let packet = transport.packets[slot] else {
+      return nil
+    }
+    return (packet.message, transport.region(of: packet.from), transport.region(of: packet.to))
+  }
+
   /// Starts the timeline of the traced object with the pods or endpoints that it has at first.
   public func traceInitialPods(_ engine: Engine) {
     if let wanted = tracedService.map({ pods.wanted[$0] }) {

@@ -17,7 +17,7 @@ public struct Observers: Sendable {
   public var traced: [RunEvent]?
   /// A copy of `Engine.tracesSystem`, because reading that here would copy the engine.
   public var tracesSystem: Bool = false
-  private var records: RunRecords = RunRecords()
+  package private(set) var records: RunRecords = RunRecords()
   private var clusters: ClusterMetrics
   private var clients: ClientMetrics
   private var outages: OutageMetrics?
@@ -32,8 +32,8 @@ public struct Observers: Sendable {
   /// The rollouts as the hub sees them; nil without a step at a hub.
   private var hubRollouts: (observer: RolloutObserver, recorder: KubernetesRecorder)?
   private var queues: QueueMonitor
-  private var objects: NamedObjectObserver?
-  private var discovery: DiscoveryObserver?
+  package private(set) var objects: NamedObjectObserver?
+  package private(set) var discovery: DiscoveryObserver?
   /// The index from which the loads are the clients of steps.
   private let firstClientOfSteps: Int
   /// A copy of `Engine.disruptions`, because reading that for each request would copy the engine.

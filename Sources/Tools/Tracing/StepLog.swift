@@ -325,7 +325,7 @@ final class StepLog {
 
 extension TracedRun {
   /// Returns how a trace shows `member`, which includes its real zone.
-  func label(of member: MemberIndex) -> String {
+  package func label(of member: MemberIndex) -> String {
     let group = engine.plan.groups[engine.cluster(of: member)]
     return engine.plan.label(of: group.members[engine.position(of: member)])
   }

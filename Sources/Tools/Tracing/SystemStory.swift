@@ -151,15 +151,15 @@ extension Diagram.Step {
 
 extension Plan {
   /// Returns the name of `cluster`, without the provider if all regions have the same.
-  func shortName(of cluster: ClusterID) -> String { withoutProvider(groups[cluster].name) }
+  package func shortName(of cluster: ClusterID) -> String { withoutProvider(groups[cluster].name) }
 
-  func withoutProvider(_ name: String) -> String {
+  package func withoutProvider(_ name: String) -> String {
     String(name.trimmingPrefix(regions.map(\.name).commonProvider))
   }
 }
 
 extension SimDuration {
-  var plainText: String { self == .zero ? "0 ms" : PlainNumber.duration(nanoseconds) }
+  package var plainText: String { self == .zero ? "0 ms" : PlainNumber.duration(nanoseconds) }
 }
 
 extension SimTime {

@@ -180,6 +180,11 @@ public struct OperationTable: Sendable {
     return self[id]
   }
 
+  /// Calls `visit` for each operation in flight.
+  package func forEachInFlight(_ visit: (Operation) -> Void) {
+    for slot in operations.indices where slots[UInt32(slot)] != nil { visit(operations[slot]) }
+  }
+
   /// Returns the member that serves the current attempt of `id`; nil if the operation has ended.
   public func member(serving id: OperationID) -> MemberIndex? {
     contains(id) ? self[id].member : nil

@@ -60,7 +60,7 @@ public struct FederationTransport: Sendable {
   private var awaited: [(number: CommitNumber, revision: Revision)] = []
   /// The number of connections over which each watch message is sent.
   private let watchers: Int
-  private var packets = Slab<Envelope>()
+  private(set) var packets: Slab<Envelope> = Slab()
   private var commits = Slab<Commit>()
   /// Each cluster's transactions by deadline, including some that have already finished.
   private var deadlines: IndexedTable<ClusterID, DeadlineQueue<CommitNumber>>

@@ -11,7 +11,7 @@ import FedsimSimKernel
 /// Samples which endpoints of each exported service the lookups of each cluster return, and whether
 /// those endpoints still exist. The strips of a service that steps name have all endpoints that the
 /// cluster knows, and follow each change at once. No strip has more than `maxPeriods`.
-struct DiscoveryObserver: Sendable {
+package struct DiscoveryObserver: Sendable {
   /// What one cluster knows of one service at one time.
   private struct View: Equatable, Sendable {
     var listed: [ServiceBackend] = []
@@ -41,7 +41,8 @@ struct DiscoveryObserver: Sendable {
   private var lookups: [Int: ObjectHistory.Request] = [:]
   /// The revision at which the strips of steps have last read each cluster's store.
   private var revisions: IndexedTable<ClusterID, Revision>
-  private let services: [Int]
+  /// The indexes in the plan of the services that have strips.
+  package let services: [Int]
   /// The number of clusters that could have a strip.
   private let importerCount: Int
   private let names: IndexedTable<ClusterID, String>
@@ -125,16 +126,40 @@ struct DiscoveryObserver: Sendable {
     for index in tracks.indices where isChosen(tracks[index]) {
       let view = view(of: tracks[index], federation, context)
       guard view != tracks[index].view else { continue }
-      var period = ObjectHistory.Period(
-        start: tracks[index].view == nil ? 0 : now.nanoseconds,
-        value: view.condition == .down ? nil : label(of: view.listed.map(\.cluster)),
-        condition: view.condition)
-      period.affected = label(of: view.affected)
+      let period = period(of: view, from: tracks[index].view == nil ? .zero : now)
       tracks[index].view = view
       tracks[index].strip.record(period, limit: Self.maxPeriods)
       hasChanged = true
     }
     return hasChanged
+  }
+
+  private func period(of view: View, from start: SimTime) -> ObjectHistory.Period {
+    var period = ObjectHistory.Period(
+      start: start.nanoseconds,
+      value: view.condition == .down ? nil : label(of: view.listed.map(\.cluster)),
+      condition: view.condition)
+    period.affected = label(of: view.affected)
+    return period
+  }
+
+  /// Returns what `cluster` knows of `service` at this instant, whether or not it has a strip.
+  package func currentPeriod(of service: Int, in cluster: ClusterID, _ context: ClientContext)
+    -> ObjectHistory.Period?
+  {
+    guard let federation = context.federation else { return nil }
+    let recorded = tracks.first { $0.service.number == service && $0.cluster == cluster }
+    let track =
+      recorded
+      ?? Track(
+        service: ServiceID(service), cluster: cluster, isOfSteps: false,
+        strip: ObjectHistory.Strip(place: names[cluster]))
+    return period(of: view(of: track, federation, context), from: context.now)
+  }
+
+  /// The clusters that each strip listed at its latest sample.
+  package var listings: [(service: Int, cluster: ClusterID, listed: [ClusterID])] {
+    tracks.map { ($0.service.number, $0.cluster, $0.view?.listed.map(\.cluster) ?? []) }
   }
 
   /// Returns the result of the `resolve` of `step`. The strips must be up to date.

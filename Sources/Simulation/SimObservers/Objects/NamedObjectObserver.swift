@@ -9,7 +9,7 @@ import FedsimSimFederation
 import FedsimSimKernel
 
 /// Records the strips of the objects that steps name, and the results of all steps' requests.
-struct NamedObjectObserver: Sendable {
+package struct NamedObjectObserver: Sendable {
   /// A request in flight.
   private struct Pending: Sendable {
     let id: OperationID
@@ -30,7 +30,7 @@ struct NamedObjectObserver: Sendable {
   /// Whether each place has served yet. The election at the start of a run is not an outage.
   private var hasServed: [Bool]
   /// The request of each step; nil for other kinds of step.
-  private var requests: [ObjectHistory.Request?]
+  package private(set) var requests: [ObjectHistory.Request?]
   private var pending: [Pending] = []
   /// The puts that may still lose a conflict, by the indexes of their steps and objects.
   private var contenders: [(step: Int, object: Int)] = []
@@ -76,6 +76,13 @@ struct NamedObjectObserver: Sendable {
   }
 
   // MARK: Strips
+
+  /// Returns the current period of `object` at the place of `member`; nil if no step names it.
+  package func currentPeriod(of object: NamedObject, at member: MemberIndex)
+    -> ObjectHistory.Period?
+  {
+    objects.first { $0.object == object }?.strips[places.index(of: member)].periods.last
+  }
 
   private mutating func readStore(of member: MemberIndex, _ context: ClientContext) {
     let (place, cluster) = (places.index(of: member), context.engine.cluster(of: member))

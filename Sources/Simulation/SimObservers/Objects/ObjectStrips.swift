@@ -24,7 +24,7 @@ struct ObjectStrips: Sendable {
   private var newest: IndexedTable<ClusterID, String?>
   /// The clusters that are to hold the object, as the staleness ledger last listed them.
   private var audience: [ReplicaID] = []
-  private var strips: [ObjectHistory.Strip]
+  private(set) var strips: [ObjectHistory.Strip]
   private let isFederated: Bool
 
   init(_ object: NamedObject, key: KeyID, _ places: ObjectPlaces, _ plan: Plan) {

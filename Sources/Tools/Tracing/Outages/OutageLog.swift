@@ -31,17 +31,21 @@ struct OutageLog {
   /// The most entries with one key. A further one takes the place of the last.
   private static let mostRepeats: Int = 20
 
+  /// The longest pause between the events of one entry, unless a caller asks for another.
+  var usualGap: SimDuration = .seconds(20)
   private(set) var entries: [Entry] = []
+  /// The number of entries that have been begun, including those that others have replaced.
+  private(set) var begunCount: Int = 0
   /// The index of the latest entry with each key, and the number of such entries. Never iterated.
   private var latest: [StepKind: [String: (index: Int, repeats: Int)]] = [:]
 
   /// Adds an event, to the latest entry with its kind and key if that has ended `within` this time.
   mutating func add(
     _ layer: Layer, _ kind: StepKind, key: String, name: String? = nil, at time: SimTime,
-    within gap: SimDuration = .seconds(20), text: @escaping (Entry) -> String
+    within gap: SimDuration? = nil, text: @escaping (Entry) -> String
   ) {
     var (index, repeats) = latest[kind]?[key] ?? (0, 0)
-    if repeats == 0 || time - entries[index].last > gap {
+    if repeats == 0 || time - entries[index].last > gap ?? usualGap {
       let entry = Entry(layer: layer, kind: kind, key: key, first: time, last: time, text: text)
       if repeats < Self.mostRepeats {
         index = entries.count
@@ -50,6 +54,7 @@ struct OutageLog {
         entries[index] = entry
       }
       repeats += 1
+      begunCount += 1
       latest[kind, default: [:]][key] = (index, repeats)
     }
     entries[index].count += 1

@@ -19,7 +19,7 @@ final class OutageTracer {
     var count: Int = 0
   }
 
-  private(set) var log: OutageLog = OutageLog()
+  var log: OutageLog = OutageLog()
   private(set) var failedCalls: [FailedCalls] = []
   /// The longest value of each metric of missing pods, and when it was measured. Never iterated.
   private(set) var longest: [Metric: (value: Int64, end: SimTime)] = [:]
