@@ -317,6 +317,13 @@ let package = Package(
         "ControlPlane", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
         "Reporting",
       ]),
+    // `fedsim play`: the edits that keys make, the runs that follow them, and the frames.
+    library(
+      "Playing", on: "Tools",
+      needs: [
+        "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "KeyValue", "Federation", "Results",
+        "Controllers", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Tracing",
+      ]),
 
     // The worker pool, batches of runs, shards and the cache of kept runs.
     library(
@@ -329,7 +336,7 @@ let package = Package(
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Planning",
         "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
-        "Tracing",
+        "Tracing", "Playing",
       ]),
     // The main executable.
     program("fedsim", needs: ["Commands"]),

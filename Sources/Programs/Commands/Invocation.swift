@@ -8,11 +8,10 @@ import Foundation
 package struct Invocation: Sendable {
   /// The commands that `fedsim` executes itself; `EvidenceProgram.commands` are the others.
   package static let commands: [any Subcommand.Type] = [
-    RunCommand.self, CompareCommand.self, SweepCommand.self, TraceCommand.self, PlanCommand.self,
-    ImportCommand.self, NewCommand.self, ReportCommand.self, ExplainCommand.self,
+    RunCommand.self, CompareCommand.self, SweepCommand.self, TraceCommand.self, PlayCommand.self,
+    PlanCommand.self, ImportCommand.self, NewCommand.self, ReportCommand.self, ExplainCommand.self,
     ValidateCommand.self, ListCommand.self, SchemaCommand.self, HelpCommand.self,
-    VersionCommand.self,
-    CompletionsCommand.self,
+    VersionCommand.self, CompletionsCommand.self,
   ]
 
   /// All of them, in the order of the help.

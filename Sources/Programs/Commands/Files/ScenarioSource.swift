@@ -100,14 +100,17 @@ package struct ScenarioSource: Sendable, Equatable {
   /// The checked scenario, or all that is wrong with it.
   package func read(_ bytes: [UInt8], overrides: [String]) -> ReadResult {
     ScenarioReader.read(bytes: bytes, name: name, overrides: impliedOverrides + overrides) { path in
-      InputFile.bytes(of: besideScenario(path), limit: .matrix).mapError { problem in
-        FileProblem(problem.reason)
-      }
+      Self.matrix(at: besideScenario(path))
     }
   }
 
+  /// Reads the file of round trips that a scenario names.
+  static func matrix(at path: String) -> Result<[UInt8], FileProblem> {
+    InputFile.bytes(of: path, limit: .matrix).mapError { FileProblem($0.reason) }
+  }
+
   /// The path of a file that the scenario names, relative to the scenario's own.
-  private func besideScenario(_ path: String) -> String {
+  func besideScenario(_ path: String) -> String {
     let folder = isFile ? argument.folderName : ""
     return path.hasPrefix("/") || folder.isEmpty ? path : "\(folder)/\(path)"
   }

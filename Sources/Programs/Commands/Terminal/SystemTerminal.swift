@@ -12,7 +12,8 @@ extension Terminal {
       readInput: { InputFile.bytes(from: STDIN_FILENO, limit: $0) })
   }
 
-  private static func stream(_ descriptor: Int32) -> ProcessEnvironment.Stream {
+  /// Returns whether `descriptor` is a terminal, and its size at this moment.
+  static func stream(_ descriptor: Int32) -> ProcessEnvironment.Stream {
     guard isatty(descriptor) == 1 else { return .pipe }
     var window = winsize()
     let isKnown = unsafe ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0 && window.ws_col > 0
