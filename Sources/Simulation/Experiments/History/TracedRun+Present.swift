@@ -35,50 +35,68 @@ extension TracedRun {
 
   /// The messages of Raft, of the federation and of etcd's clients that are between two regions.
   package var messagesInFlight: [MessageInFlight] {
-    let context = context
+    // The closure gets only small tables, because it would copy the context for every event.
+    let regions = engine.runtimes.map(\.station.region)
+    let requests = RequestsInFlight(
+      operations: context.operations, memberRegions: regions,
+      loadRegions: engine.plan.loads.map(\.region))
     var found: [MessageInFlight] = []
-    PendingDelivery.forEach(in: context.engine) { delivery, arrival in
-      guard let message = MessageInFlight(delivery, arrival: arrival, context),
-        message.from != message.to
-      else { return }
-      found.append(message)
+    var federationEvents: [(event: FederationEvent, arrival: SimTime)] = []
+    PendingDelivery.forEach(in: engine) { delivery, arrival in
+      switch delivery {
+      case .raft(let message, let sender, let target, let sent):
+        let (from, to) = (regions[sender.number], regions[target.number])
+        found.append(
+          MessageInFlight(content: .raft(message), from: from, to: to, sent: sent, arrival: arrival)
+        )
+      case .owner(let event):
+        if let event = event.payload(as: FederationEvent.self), case .messageArrived = event {
+          federationEvents.append((event, arrival))
+        } else if let event = event.payload(as: RequestEvent.self),
+          let message = requests.message(deliveredBy: event, at: arrival)
+        {
+          found.append(message)
+        }
+      }
+    }
+    return (found + agentMessages(deliveredBy: federationEvents)).filter { $0.from != $0.to }
+  }
+
+  private func agentMessages(deliveredBy events: [(event: FederationEvent, arrival: SimTime)])
+    -> [MessageInFlight]
+  {
+    guard let federation = context.federation else { return [] }
+    var found: [MessageInFlight] = []
+    for (event, arrival) in events {
+      guard let (message, from, to) = federation.message(deliveredBy: event) else { continue }
+      found.append(
+        MessageInFlight(content: .agent(message), from: from, to: to, sent: nil, arrival: arrival))
     }
     return found
   }
 }
 
-extension MessageInFlight {
-  /// Returns nil if `delivery` is not the arrival of a message.
-  fileprivate init?(_ delivery: PendingDelivery, arrival: SimTime, _ context: ClientContext) {
-    self.arrival = arrival
-    switch delivery {
-    case .raft(let message, let sender, let target, let time):
-      (content, sent) = (.raft(message), time)
-      (from, to) = (context.engine.region(of: sender), context.engine.region(of: target))
-    case .owner(let event):
-      if let event = event.payload(as: FederationEvent.self) {
-        guard let found = context.federation?.message(deliveredBy: event) else { return nil }
-        (content, sent, from, to) = (.agent(found.0), nil, found.from, found.to)
-        return
-      }
-      switch event.payload(as: RequestEvent.self) {
-      case .requestArrived(let attempt)? where context.operations.isCurrent(attempt):
-        let operation = context.operations[attempt.operation]
-        (content, sent) = (.request(operation.kind), operation.times.sent)
-        from = operation.forwarder.map(context.engine.region) ?? context.region(of: operation)
-        to = context.engine.region(of: operation.member)
-      case .responseArrived(let id)? where context.operations.contains(id):
-        let operation = context.operations[id]
-        (content, sent) = (.response, nil)
-        from = context.engine.region(of: operation.contactedMember)
-        to = context.region(of: operation)
-      default: return nil
-      }
+/// Finds the messages for which the events of clients' requests stand.
+private struct RequestsInFlight {
+  let operations: OperationTable
+  let memberRegions: [Int]
+  let loadRegions: [Int]
+
+  /// Returns nil if `event` is not the arrival of a request or a response.
+  func message(deliveredBy event: RequestEvent, at arrival: SimTime) -> MessageInFlight? {
+    switch event {
+    case .requestArrived(let attempt) where operations.isCurrent(attempt):
+      let operation = operations[attempt.operation]
+      let forwarder = operation.forwarder.map { memberRegions[$0.number] }
+      return MessageInFlight(
+        content: .request(operation.kind), from: forwarder ?? loadRegions[operation.load.number],
+        to: memberRegions[operation.member.number], sent: operation.times.sent, arrival: arrival)
+    case .responseArrived(let id) where operations.contains(id):
+      let operation = operations[id]
+      return MessageInFlight(
+        content: .response, from: memberRegions[operation.contactedMember.number],
+        to: loadRegions[operation.load.number], sent: nil, arrival: arrival)
+    default: return nil
     }
   }
-}
-
-extension ClientContext {
-  /// Returns the region of the client of `operation`.
-  package func region(of operation: Operation) -> Int { loads[operation.load].plan.region }
 }

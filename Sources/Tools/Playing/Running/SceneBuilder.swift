@@ -7,8 +7,9 @@ import FedsimRaftHost
 import FedsimResults
 import FedsimSimKernel
 
-/// Reads a `Scene` from a run, without changing the run.
-struct SceneBuilder {
+/// Reads a `Scene` from a run, without changing the run. It is a class so that its closures do not
+/// copy the context.
+final class SceneBuilder {
   private static let maxLanes: Int = 12
   /// The most objects, and the most services, that have a row.
   private static let maxNames: Int = 8
@@ -18,10 +19,13 @@ struct SceneBuilder {
   private let context: ClientContext
   private let objects: [NamedObject]
   private let services: [Int]
+  private let links: [RegionLink]
+  private let words: MessageWords
   private var engine: Engine { _read { yield context.engine } }
 
   init(_ run: LiveRun, columnCount: Int) {
     (self.run, self.columnCount, context) = (run, columnCount, run.traced.context)
+    (links, words) = (context.engine.network.links, MessageWords(keys: context.engine.keys))
     // An object appears with its first request, so that a later key leaves earlier frames alone.
     let sent = (run.traced.objects?.requests ?? []).filter { $0?.sent != nil }.compactMap { $0 }
     let named = sent.compactMap { run.plan.steps[$0.step].request }.filter { $0.service == nil }
@@ -152,7 +156,7 @@ struct SceneBuilder {
   }
 
   private func delay(from: Int, to: Int) -> SimDuration {
-    engine.network.links[from * run.columns.count + to].oneWay
+    links[from * run.columns.count + to].oneWay
   }
 
   private var roundTrips: ClosedRange<SimDuration>? {
@@ -168,7 +172,7 @@ struct SceneBuilder {
     let usual = delay(from: message.from, to: message.to)
     let flight = min(message.sent.map { message.arrival - $0 } ?? usual, usual * 2)
     let remaining = Double((message.arrival - run.time).nanoseconds)
-    let (label, interest) = MessageWords(keys: engine.keys).words(for: message.content)
+    let (label, interest) = words.words(for: message.content)
     return Scene.Message(
       label: label, interest: interest, from: run.columns[message.from],
       to: run.columns[message.to],
