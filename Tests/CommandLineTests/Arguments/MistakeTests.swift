@@ -17,7 +17,7 @@ final class MistakeTests: XCTestCase {
       ("--sede 3 run", "Unknown option '--sede'.", "", #line),
       (
         "--seed 3 run x.json",
-        "Unknown option '--seed'. It is an option of 'run', 'trace', 'explain', 'check', "
+        "Unknown option '--seed'. It is an option of 'run', 'trace', 'play', 'explain', 'check', "
           + "'calibrate', 'validate-elections' and 'validate-federation'. Put it after the "
           + "subcommand: 'fedsim run --seed ...'.",
         "", #line

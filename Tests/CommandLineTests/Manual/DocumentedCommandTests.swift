@@ -33,8 +33,13 @@ final class DocumentedCommandTests: XCTestCase {
     for spec in [Invocation.root] + (Invocation.commands + FedsimEvidence.commands).map({ $0.spec })
     {
       // An example may show a verdict other than success, but never an error.
-      // Plans that differ only in their limits need the same runs.
-      let commands = spec.examples.map { $0.hasPrefix("fedsim plan ") ? $0 + " --keep runs" : $0 }
+      let commands = spec.examples.map { example -> String in
+        // Plans that differ only in their limits need the same runs.
+        if example.hasPrefix("fedsim plan ") { return example + " --keep runs" }
+        // There is no terminal here; `PlayTerminalTests` has one.
+        let isLive = example.hasPrefix("fedsim play") && !example.contains("--at")
+        return isLive ? example + " --at 1s" : example
+      }
       try run(commands.map { Example(command: $0) }, statuses: 0...4, from: spec.invocation)
     }
   }
