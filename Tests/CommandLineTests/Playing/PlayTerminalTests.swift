@@ -23,7 +23,8 @@ final class PlayTerminalTests: XCTestCase {
 
   func testKeysAResizeAndTwoSavesEndWithTheTerminalRestored() throws {
     try withFolder { folder in
-      XCTAssertEqual(try observations(ending: "q", in: folder), expected(status: 0))
+      let observed = try observations(ending: "q", in: folder)
+      XCTAssertEqual(observed, expected(status: 0))
       XCTAssertEqual(
         try FileManager.default.contentsOfDirectory(atPath: folder).sorted(),
         [
@@ -42,8 +43,8 @@ final class PlayTerminalTests: XCTestCase {
     ]
     try withFolder { folder in
       for (ending, status) in statuses {
-        XCTAssertEqual(
-          try observations(ending: ending, in: folder), expected(status: status), ending)
+        let observed = try observations(ending: ending, in: folder)
+        XCTAssertEqual(observed, expected(status: status), ending)
       }
     }
   }
@@ -51,8 +52,8 @@ final class PlayTerminalTests: XCTestCase {
   func testCtrlZRestoresTheTerminalUntilTheProgramIsContinued() throws {
     try withFolder { folder in
       let between = ["suspended: \(Self.restored)", "resumed: \(Self.taken)"]
-      XCTAssertEqual(
-        try observations(ending: "ctrl-z", in: folder), expected(status: 0, between: between))
+      let observed = try observations(ending: "ctrl-z", in: folder)
+      XCTAssertEqual(observed, expected(status: 0, between: between))
     }
   }
 }
