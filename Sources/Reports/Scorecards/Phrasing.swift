@@ -14,8 +14,8 @@ package struct Phrasing: Sendable {
     package var owner: String?
     /// The words that set another figure beside this one, such as " instead of 17 ms".
     package var contrast: String?
-    /// Whether the clause ends with its period, as it does after the name of a design.
-    package var endsWithPeriod: Bool = false
+    /// The name of the design, if the clause is to have it as its subject.
+    package var design: String?
     /// The longest of several outages, with its unit; nil for a single one.
     package var longestOutage: String?
     /// Whether that service has one replica.

@@ -71,7 +71,9 @@ extension ScoreRow {
       $0 ? " in any region" : " in each region, at different times"
     }
     let place = $0.figure.isEverywhere ? everywhere ?? " in each region" : $0.place
-    return "no \($0.request) succeeds for \($0.length)\($0.scope.place ?? place)\($0.outages())"
+    let request = $0.request
+    let failure = $0.scope.design.map { "\($0) serves no \(request)" } ?? "no \(request) succeeds"
+    return "\(failure) for \($0.length)\($0.scope.place ?? place)\($0.outages())"
   }
   package static let regionsDown: ScoreRow = ScoreRow(
     "regionsDown", .count, "regions with downtime", "number of regions with downtime",

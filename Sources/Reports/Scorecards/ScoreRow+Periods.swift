@@ -127,7 +127,6 @@ extension ScoreRow.Measured {
       case _ where isTail: "the p99 latency of \(request)s\(clients) is \(value)"
       default: "the median \(request)\(clients) takes \(value)"
       }
-    if words.scope.endsWithPeriod { return "\(clause) \(words.periods[period])" }
     return period == .normal ? clause : "\(words.periods[period]), \(clause)"
   }
 }

@@ -14,7 +14,7 @@ struct PlanScreen {
   var details: [(title: String, items: [String])]
 
   /// The lines that the command adds to say where it has saved the scenarios.
-  private static let closingLines: Int = 4
+  static let closingLines: Int = 4
   /// The most words of a verdict.
   static let maxWords: Int = 120
 
@@ -61,8 +61,11 @@ struct PlanScreen {
     let forms =
       ScorecardTable.Detail.allCases.map { ($0, verdict.count) }
       + (1..<max(1, verdict.count)).reversed().map { (.harms, $0) }
-    return forms.lazy.map(blocks).first { frame.height(of: $0) + Self.closingLines <= limit }
-      ?? blocks(.harms, 1)
+    let longest = forms.lazy.map(blocks).first { frame.height(of: $0) + Self.closingLines <= limit }
+    let words = ReportBlock.group(ReportBlock.paragraphs(verdict))
+    return frame.firstInView(
+      of: [longest ?? blocks(.harms, 1), blocks(.harms, verdict.count), designs + [words]],
+      closingLines: Self.closingLines)
   }
 }
 

@@ -181,9 +181,9 @@ final class RankedHarmTests: XCTestCase {
     }
     let overloaded = try screen("disk=900ms,1ms")
     XCTAssertTrue(
-      overloaded.contains(/disk=1ms does better: in disk=900ms, [^.]* requests fail/), overloaded)
+      overloaded.contains(/disk=1ms does better\. In disk=900ms, [^.]* requests fail/), overloaded)
     let equal = try screen("quota=1GB,2GB")
-    XCTAssertTrue(equal.contains("No design is clearly better: "), equal)
+    XCTAssertTrue(equal.contains("No design is clearly better. "), equal)
   }
 
   func testACauseOfSeveralDesignsDoesNotQuoteTheValueOfOne() throws {
@@ -231,7 +231,7 @@ final class RankedHarmTests: XCTestCase {
     let output = try Programs.release().output(of: arguments, input: text)
     let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
     XCTAssertTrue(
-      screen.contains("tool=flux does better: in tool=argocd, nothing can be"), screen)
+      screen.contains("tool=flux does better. In tool=argocd, nothing can be"), screen)
     XCTAssertFalse(screen.contains("The price is"), screen)
   }
 }

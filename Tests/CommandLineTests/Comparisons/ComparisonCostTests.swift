@@ -36,7 +36,7 @@ final class ComparisonCostTests: XCTestCase {
     prices.node = 1_200_500_000
     let summary = ReportSummary(outcomes, prices: prices)
     let cost = try XCTUnwrap(summary.verdict().findings.first { $0.row == .cost }).brief
-    XCTAssertTrue(cost.contains(/^Managed does better: in own, a month costs \$[\d,]+ more/), cost)
+    XCTAssertTrue(cost.contains(/^Managed does better\. Own costs \$[\d,]+ more a month/), cost)
     let notes = summary.assumptions.joined()
     for words in ["$1,200.50 a month", "control plane $72 ("] {
       XCTAssertTrue(notes.contains(words), notes)

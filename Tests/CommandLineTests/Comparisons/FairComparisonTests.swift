@@ -195,7 +195,7 @@ final class FairComparisonTests: XCTestCase {
       XCTAssertLessThan(summary.table.cards[1][.staleReads]?.value ?? .max, 120_000)
       let verdict = summary.verdict().sentences.joined(separator: " ")
       XCTAssertTrue(
-        verdict.contains(/does better on .* price is that in local, synchronizing/), verdict)
+        verdict.contains(/does better on .* price is that local takes .* to synchronize/), verdict)
     }
   }
 

@@ -95,7 +95,8 @@ final class FirstScreenTests: XCTestCase {
       ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
     }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
-    XCTAssertTrue(story.contains("price is that in stretched, the median write"), story)
+    XCTAssertTrue(
+      story.contains(/price is that before the fault, the median write .* in stretched/), story)
     XCTAssertTrue(
       story.hasPrefix("Stretched does better on the API downtime"), story)
   }

@@ -143,7 +143,8 @@ final class PeriodTests: XCTestCase {
     }
     XCTAssertEqual(try winner(of: outcomes), "b")
     let screen = try screen(outcomes[0], outcomes[1])
-    XCTAssertTrue(screen.contains(/price is that in b, the median write .* before the/), screen)
+    XCTAssertTrue(
+      screen.contains(/price is that before the fault, the median write .* in b/), screen)
   }
 
   func testThePriceIsThatOfTheRegionThatLosesMost() throws {
@@ -157,7 +158,7 @@ final class PeriodTests: XCTestCase {
       try outcome(Self.federated.replacing("{ a: 2 }", with: "{ \($0): 2 }") + rest, name: $0)
     }
     let screen = try screen(outcomes[0], outcomes[1])
-    XCTAssertTrue(screen.contains("price is that in b, the median call in a takes"), screen)
+    XCTAssertTrue(screen.contains(/price is that [^.]*the median call in a takes .* in b/), screen)
   }
 
   func testOtherRegionsDecideAndPayIfTheWorstOnesTie() throws {
@@ -171,7 +172,7 @@ final class PeriodTests: XCTestCase {
       Self.stretched.replacing("leader: a", with: "leader: b") + rest, name: "spread")
     XCTAssertEqual(try winner(of: [home, spread]), "spread")
     let screen = try screen(home, spread)
-    XCTAssertTrue(screen.contains("price is that in spread, the median write in a"), screen)
+    XCTAssertTrue(screen.contains(/price is that [^.]*the median write in a .* in spread/), screen)
   }
 
   func testOutagesOfOtherRegionsAreDrawnExplainedAndPaidFor() throws {
@@ -187,8 +188,8 @@ final class PeriodTests: XCTestCase {
     let screen = try screen(home, away)
     let patterns = [
       #"home \|#+[=.-]*\.+[=.-]*#+ b away \|#+ b home \|#+ a away \|#+[=.-]*\."#,
-      #"2 regions have downtime \(up to 1. s in b and c\), because of clients that cannot reach"#,
-      "price is that in away, no write succeeds for 1. s in a",
+      #"2 regions have downtime \(up to 1. s in b and c\), because clients cannot reach"#,
+      "price is that away serves no write for 1. s in a",
     ]
     for pattern in patterns { XCTAssertTrue(screen.contains(try Regex(pattern)), screen) }
   }
@@ -206,7 +207,7 @@ final class PeriodTests: XCTestCase {
     }
     XCTAssertEqual(try winner(of: outcomes), "brok")
     let screen = try screen(outcomes[0], outcomes[1])
-    let price = /price is that in brok, the median replication lag .* before the fault/
+    let price = /price is that before the fault, the median replication lag .* in brok/
     XCTAssertTrue(screen.contains(price), screen)
   }
 
@@ -216,7 +217,7 @@ final class PeriodTests: XCTestCase {
     let federated = try outcome(Self.federated + rest, name: "local")
     let screen = try screen(outcome(Self.stretched + rest), federated)
     let price =
-      /price is that in local, during the fault, the median replication lag .* is 3\d\d ms/
+      /price is that during the fault, the median replication lag .* is 3\d\d ms in local/
     XCTAssertTrue(screen.contains(price), screen)
   }
 
@@ -319,7 +320,7 @@ final class PeriodTests: XCTestCase {
     XCTAssertEqual(try others.map { try winner(of: [islands, $0]) }, [nil, "islands"])
     for other in others {
       let screen = try screen(islands, other)
-      XCTAssertTrue(screen.contains("in islands, the clusters share nothing"), screen)
+      XCTAssertTrue(screen.contains("clusters of islands share nothing"), screen)
     }
   }
 

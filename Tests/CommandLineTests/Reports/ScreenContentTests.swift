@@ -47,7 +47,8 @@ final class ScreenContentTests: XCTestCase {
     ]
     try expect(
       outcomes, "Why stretched is slow: the average write from c", "Raft append",
-      "Federated does better: in stretched", "cannot reach etcd's quorum", "because Raft's",
+      "Federated does better. Stretched serves no write", "cannot reach etcd's quorum",
+      "because Raft's",
       "The price is", "change synchronized.* at once", "discovery after an export.* no change")
     let equal = try ScreenRules.check([outcomes[0], outcomes[0]])
     XCTAssertFalse(equal.contains("log scale") || equal.contains("Successful"), equal)

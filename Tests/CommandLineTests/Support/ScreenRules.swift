@@ -40,6 +40,28 @@ enum ScreenRules {
       let isShown = lines.contains { $0.hasPrefix(row.label.prefix(8)) && $0.contains(" \(text)") }
       XCTAssertTrue(isShown, "\(harm) is \(text)\(context)")
     }
+    checkLowTerminal(report, verdict, whole: screen, context)
     return screen
+  }
+
+  /// A low terminal gets the required sentences and all warnings that a pipe gets. It gets more only
+  /// if that fits, and a terminal with room for everything gets what a pipe does.
+  private static func checkLowTerminal(
+    _ report: ScenarioReport, _ verdict: Conclusion, whole: String, _ context: String
+  ) {
+    func screen(rows: Int) -> String {
+      var options = ReportOptions(width: 80)
+      options.height = rows
+      return report.rendered(as: .terminal, options)
+    }
+    func height(_ text: String) -> Int { text.count { $0 == "\n" } }
+    XCTAssertEqual(screen(rows: height(whole) + 1), whole, context)
+    let (least, low) = (screen(rows: 2), screen(rows: 24))
+    XCTAssertLessThanOrEqual(height(low), max(23, height(least)), "\(context)\n\(low)")
+    let words = low.replacing(/\s+/, with: " ")
+    for (index, finding) in verdict.findings.enumerated() where index == 0 || finding.isRequired {
+      XCTAssertTrue(words.contains(finding.text), "\(finding.text)\(context)\n\(low)")
+    }
+    XCTAssertEqual(low.ranges(of: "Warning").count, whole.ranges(of: "Warning").count, context)
   }
 }

@@ -132,7 +132,7 @@ final class SystemTraceTests: XCTestCase {
       for command in LongRun.sample(commands, first: 3) {
         let report = try programs.run("fedsim \(command) 2>/dev/null", in: folder).output
         let hint = try XCTUnwrap(
-          report.firstMatch(of: /(?s)\n(fedsim trace .* --seed [45])\n$/), report)
+          report.firstMatch(of: /(?s)\nTo see why: (fedsim trace .* --seed [45])\n$/), report)
         let trace = try programs.run(String(hint.1), in: folder).output
         let downtime = try XCTUnwrap(trace.firstMatch(of: /succeed again, after ([\d.]+ s)/), trace)
         XCTAssertTrue(report.contains(" \(downtime.1)"), report + trace)

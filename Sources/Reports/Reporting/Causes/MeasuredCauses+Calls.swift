@@ -89,7 +89,7 @@ extension MeasuredCauses {
     guard blocker.stopsAPI else { return part }
     part.cause.brief = part.cause.text
     let holdsLock = outcome.settings[.replication, of: service] == "lock"
-    part.cause.text +=
+    part.cause.words +=
       holdsLock
       ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
     return part

@@ -173,7 +173,7 @@ extension MeasuredCauses {
     if let cut = stages.firstIndex(where: { $0.stage == .memberCutOff }),
       let after = stages.firstIndex(where: { $0.stage == .reconnecting })
     {
-      stages[cut].part.cause.text += StageCauses.thenReconnects
+      stages[cut].part.cause.words += StageCauses.thenReconnects
       stages[after].part.cause = stages[cut].part.cause
     }
     return stages.map(\.part) + errors

@@ -124,7 +124,7 @@ struct MeasuredEvents {
       var cause = causes.cause(of: stage, records)
       let reconnecting = Labels(.kind, DowntimeStage.reconnecting.rawValue)
       if stage == .memberCutOff, worst(.outOfContact, reconnecting) > time / 10 {
-        cause.text += StageCauses.thenReconnects
+        cause.words += StageCauses.thenReconnects
       }
       return cause
     }
@@ -357,7 +357,7 @@ struct MeasuredEvents {
         })
     {
       var cause = blocker.part(0, in: outcome).cause
-      cause.text += ", so that its pods stay Pending"
+      cause.words += ", so that its pods stay Pending"
       return Reason(cause, in: outcome)
     }
     // A change that reaches no cluster waits for whatever still blocks deployments.

@@ -27,8 +27,8 @@ package struct Reason: Equatable {
   init(_ cause: RootCause, in outcome: Outcome, degree: String = "", part: String? = nil) {
     self.cause = cause
     self.degree = degree
-    brief = "\(degree)because of \(cause.brief ?? cause.text)"
-    detailed = "\(degree)because of \(cause.textWithSetting(in: outcome, after: part))"
+    brief = degree + (cause.brief.map { "because of \($0)" } ?? cause.explanation)
+    detailed = degree + cause.explanation + cause.remarks(in: outcome, after: part)
   }
 
   var identity: Identity { cause.map { .cause($0.identity) } ?? .remark(brief) }

@@ -15,18 +15,28 @@ package struct RootCause: Equatable, Sendable {
   package var setting: Setting?
   package var services: [String]
   /// A noun phrase, such as "the round trip to the leader". It is printed, and never compared.
-  var text: String
+  var text: String { agents.map { "\($0) that \(words)" } ?? words }
+  /// The noun phrase, or what the `agents` do.
+  var words: String
   /// A shorter phrase for the verdict; nil if `text` serves there too.
   var brief: String?
+  /// Those whose behavior is the cause, such as "clients"; nil if `words` are a noun phrase.
+  private var agents: String?
 
   init(
     _ kind: CauseKind, _ text: String, _ setting: Setting?, of service: String = "",
     naming names: [String] = []
   ) {
     identity = Identity(kind: kind, names: names.filter { !$0.isEmpty })
-    self.text = text
+    words = text
     self.setting = setting
     services = setting?.path() == setting?.rawValue ? [] : [service]
+  }
+
+  /// Creates the cause in which `agents` do what `predicate` says.
+  init(_ kind: CauseKind, agents: String, _ predicate: String, _ setting: Setting?) {
+    self.init(kind, predicate, setting)
+    self.agents = agents
   }
 
   package static func == (one: RootCause, other: RootCause) -> Bool {
@@ -52,7 +62,7 @@ package struct RootCause: Equatable, Sendable {
   static let deadEndpoints: RootCause = RootCause(
     .stage(.deadEndpoints), "dead endpoints that the clients still use", nil)
   static let unreachableQuorum: RootCause = RootCause(
-    .stage(.unreachable), "clients that cannot reach etcd's quorum", .faultLength)
+    .stage(.unreachable), agents: "clients", "cannot reach etcd's quorum", .faultLength)
 
   /// Creates the cause behind an error that etcd or its client returned.
   init(error: String) {
@@ -108,8 +118,16 @@ package struct RootCause: Equatable, Sendable {
   )
     -> String
   {
+    text + remarks(in: outcome, scale: scale, after: note)
+  }
+
+  /// The words that give this cause in a sentence, from "because" on.
+  var explanation: String { agents.map { "because \($0) \(words)" } ?? "because of \(words)" }
+
+  /// Returns the `note` and the setting in parentheses, after a space; empty if there is neither.
+  func remarks(in outcome: Outcome, scale: Quantity.Scale? = nil, after note: String?) -> String {
     let notes = [note, settingWithValue(in: outcome, scale: scale)].compactMap(\.self)
-    return notes.isEmpty ? text : "\(text) (\(notes.joined(separator: "; ")))"
+    return notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
   }
 
   private func settingWithValue(in outcome: Outcome, scale: Quantity.Scale?) -> String? {

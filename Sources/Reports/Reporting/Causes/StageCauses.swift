@@ -90,14 +90,15 @@ struct StageCauses {
     let whichIs = names.count == 1 ? ", which is" : " that are"
     return switch stage {
     case .memberCutOff:
-      RootCause(.stage(stage), "clients that use \(member)\(whichIs) cut off from the leader", nil)
+      RootCause(
+        .stage(stage), agents: "clients", "use \(member)\(whichIs) cut off from the leader", nil)
     case .memberDown:
-      RootCause(.stage(stage), "clients that use \(member)\(whichIs) down or paused", nil)
+      RootCause(.stage(stage), agents: "clients", "use \(member)\(whichIs) down or paused", nil)
     case .clientCutOff:
       RootCause(.stage(stage), "a partition between the clients and \(member)", nil)
     case .reconnecting: Blocker.reconnecting.part(0, in: outcome).cause
     case .clientRetransmission:
-      RootCause(.stage(stage), "clients that wait for TCP's next retransmission", nil)
+      RootCause(.stage(stage), agents: "clients", "wait for TCP's next retransmission", nil)
     case .gracefulStop:
       RootCause(.stage(stage), "a stopping member that waits for its open streams", nil)
     case .clientBackoff:
@@ -105,20 +106,22 @@ struct StageCauses {
     case .clientTimeout
     where outcome.settings[.keepAlive] != nil && !outcome.hasData(.keepAliveTimeouts):
       RootCause(
-        .stage(stage), "clients that keep their connection to an unresponsive member", nil)
+        .stage(stage), agents: "clients", "keep their connection to an unresponsive member", nil)
     case .clientTimeout:
       RootCause(
-        .stage(stage), "clients that wait for an unresponsive member until they time out",
+        .stage(stage), agents: "clients", "wait for an unresponsive member until they time out",
         outcome.hasData(.keepAliveTimeouts) ? .keepAlive : timeout)
     case .pinnedMember:
       RootCause(
-        .stage(stage), "clients that use only \(member)\(whichIs) down, paused or out of reach",
+        .stage(stage), agents: "clients",
+        "use only \(member)\(whichIs) down, paused or out of reach",
         .clientMembers)
     case .unreachable: .unreachableQuorum
     case .lostRequest:
-      RootCause(.stage(stage), "clients that wait for requests that were lost", timeout)
+      RootCause(.stage(stage), agents: "clients", "wait for requests that were lost", timeout)
     case .deadServer:
-      RootCause(.stage(stage), "lookups that wait for a lost server or a stalled connection", nil)
+      RootCause(
+        .stage(stage), agents: "lookups", "wait for a lost server or a stalled connection", nil)
     case .noEndpoints: RootCause(.stage(stage), "a service that has no endpoint left", nil)
     case .deadEndpoints: .deadEndpoints
     default: nil

@@ -82,7 +82,9 @@ package struct StoryChart {
       FaultLanes(axis: time, run: run).lanes().map { plot.labeledRow(title, $0) }
     }
     let discovered = services.flatMap { $0.rows(of: .services, on: plot, time) }
-    return strips + discovered + faults + plot.xAxisLines(time.ticks)
+    let axis =
+      outcomes.count > 1 ? [plot.compactXAxisLine(time.ticks)] : plot.xAxisLines(time.ticks)
+    return strips + discovered + faults + axis
   }
 
   private func labels(of curve: StoryPanel.Curve, in panel: StoryPanel) -> (

@@ -106,8 +106,28 @@ struct TerminalPlot {
 
   /// Returns the horizontal axis and its labels. Earlier ticks win where labels would collide.
   func xAxisLines(_ ticks: [AxisTick]) -> [Line] {
-    var rule = [Character](repeating: "─", count: columns)
+    let (labels, marked) = xAxisLabels(ticks)
+    let rule = String((0..<columns).map { marked.contains($0) ? "┴" : "─" })
+    return [Line(String(repeating: " ", count: left + 1) + "└" + rule), Line(String(labels))]
+  }
+
+  /// Returns the x axis on a single line, whose labels interrupt its rule.
+  func compactXAxisLine(_ ticks: [AxisTick]) -> Line {
+    let labels = xAxisLabels(ticks).text
+    var cells = labels
+    for column in (left + 2)..<min(left + 2 + columns, labels.count) {
+      let neighbors = labels[(column - 1)...min(column + 1, labels.count - 1)]
+      if neighbors.allSatisfy(\.isWhitespace) { cells[column] = "─" }
+    }
+    cells[left + 1] = "└"
+    return Line(String(cells))
+  }
+
+  /// Returns a whole line with those labels of `ticks` that have room, and the columns of the plot
+  /// that they mark.
+  private func xAxisLabels(_ ticks: [AxisTick]) -> (text: [Character], marked: [Int]) {
     var labels = [Character](repeating: " ", count: frame.options.width)
+    var marked: [Int] = []
     for tick in ticks {
       let column = Int(tick.position * Double(columns - 1) + 0.499_999)
       let count = tick.label.count
@@ -115,10 +135,10 @@ struct TerminalPlot {
       guard
         labels[max(0, first - 2)..<min(labels.count, first + count + 2)].allSatisfy(\.isWhitespace)
       else { continue }
-      rule[column] = "┴"
+      marked.append(column)
       labels.replaceSubrange(first..<first + count, with: tick.label)
     }
-    return [Line(String(repeating: " ", count: left + 1) + "└" + rule), Line(String(labels))]
+    return (labels, marked)
   }
 
   private func leftMargin(_ label: String, isTick: Bool) -> Line {

@@ -49,6 +49,23 @@ package struct ReportFrame {
   /// The number of rows of the terminal, limited to 24 to 80; 24 for a pipe or a file.
   package var height: Int { min(max(options.height ?? 24, 24), 80) }
 
+  /// The lines that stay in view above the shell's next prompt; nil for a pipe, a file or a screen
+  /// reader, which get everything.
+  package var visibleLines: Int? { options.accessible ? nil : options.height.map { $0 - 1 } }
+
+  /// Returns the number of lines that `blocks` take on a terminal.
+  package func height(of blocks: [ReportBlock]) -> Int {
+    let report = Report(
+      cover: { PageCover(title: "", summary: []) }, sections: [ReportSection("", blocks)])
+    return TerminalRenderer(report, in: self).text.utf8.count { $0 == UInt8(ascii: "\n") }
+  }
+
+  /// Returns the first of `forms` that stays in view with `closingLines` below it, or else the last.
+  package func firstInView(of forms: [[ReportBlock]], closingLines: Int = 0) -> [ReportBlock] {
+    let limit = visibleLines ?? .max
+    return forms.first { height(of: $0) + closingLines <= limit } ?? forms.last ?? []
+  }
+
   /// Returns the height of each of several plots that share a screen with `lines` other lines.
   func rowsPerPlot(plotCount panels: Int, otherLines lines: Int) -> Int {
     min(max((height - 2 - lines) / max(1, panels), 6), height / 2)

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 
 /// A sentence of a verdict.
 struct VerdictLine {
@@ -22,7 +23,7 @@ struct VerdictLine {
   /// The clients whose figures it compares; nil if it compares none, or those of all regions.
   let place: Labels?
   /// The text of each form, and the form in which the sentence is shown.
-  private let texts: [String]
+  private var texts: [String]
   fileprivate var form: Form = .detailed
   /// The indexes of the designs that it is about.
   var designs: [Int] = [0]
@@ -30,14 +31,13 @@ struct VerdictLine {
   var isUnended: Bool = false
   /// Whether it is a finding that no row shows, such as one about the request of a step.
   var isBeyondRows: Bool = false
+  /// The short sentence on the winner with which it begins; empty if it has none.
+  private(set) var conclusion: String = ""
 
   init(_ row: ScoreRow?, _ claim: Statement.Claim, opening: String = "", after: Reason? = nil) {
     (self.row, reason, place) = (row, claim.reason, claim.place)
     func sentence(_ clause: String, _ reason: String?) -> String {
-      let text = opening + clause + (reason.map { claim.link + $0 } ?? "") + "."
-      // A name such as "rtt=5ms" keeps its case.
-      let isName = text.prefix { $0 != " " }.contains { $0 == "=" || $0.isNumber }
-      return isName ? text : text.capitalizedFirst
+      Self.sentence(of: opening + clause + (reason.map { claim.link + $0 } ?? ""))
     }
     texts = [
       sentence(claim.clause, nil), sentence(claim.clause, claim.reason?.brief),
@@ -50,6 +50,23 @@ struct VerdictLine {
     self.init(nil, .init(clause: String(text.dropLast(text.last == "." ? 1 : 0)), reason: nil))
     need = .optional
   }
+
+  /// Returns this finding as the reason for the clause `conclusion`, which becomes a sentence.
+  func after(conclusion: String) -> VerdictLine {
+    var line = self
+    line.conclusion = Self.sentence(of: conclusion)
+    line.texts = texts.map { "\(line.conclusion) \($0)" }
+    return line
+  }
+
+  private static func sentence(of clause: String) -> String {
+    // A name such as "rtt=5ms" keeps its case.
+    let isName = clause.prefix { $0 != " " }.contains { $0 == "=" || $0.isNumber }
+    return (isName ? clause : clause.capitalizedFirst) + "."
+  }
+
+  /// Whether even the shortest verdict has it.
+  var isRequired: Bool { isUnended || need == .required || need == .requiredWithCause }
 
   /// The cause that it gives; nil if it gives none.
   var cause: Reason.Identity? { reason?.identity }
@@ -64,7 +81,8 @@ struct VerdictLine {
 
 /// The verdict of a report.
 struct Conclusion {
-  static let maxWords: Int = 60
+  static let maxWords: Int = 65
+  private static let maxWordsOfParagraph: Int = 80
 
   /// The sentences that come before any result, such as that the command was interrupted.
   var alerts: [String]
@@ -88,6 +106,22 @@ struct Conclusion {
   }
 
   var blocks: [ReportBlock] { [.emphasized(lead)] + details }
+
+  /// Returns the blocks for a first screen. The verdict of a comparison is one argument, so it is
+  /// one paragraph with its conclusion in bold, unless it is too long to read that way.
+  func briefBlocks(in frame: ReportFrame) -> [ReportBlock] {
+    let words = findings.reduce(0) { $0 + $1.wordCount(as: $1.form) }
+    guard alerts.isEmpty, let conclusion = findings.first?.conclusion, !conclusion.isEmpty,
+      words <= Self.maxWordsOfParagraph
+    else { return blocks }
+    var bold = conclusion.count
+    let paragraph = lines.joined(separator: " ").wrapped(to: frame.width).map { text in
+      let count = max(0, bold)
+      bold -= text.count + 1
+      return Line([Span(String(text.prefix(count)), .title), Span(String(text.dropFirst(count)))])
+    }
+    return [.lines(paragraph)]
+  }
 
   /// Returns those of `all` that say more than a row of the table, in at most `maxWords` words.
   /// Only what is required can take more: the first sentence and each harm that has not ended with

@@ -30,11 +30,14 @@ package struct ScenarioListReport: Exportable {
         cover: { cover }, sections: [ReportSection("", [.lines(claims.lines())]), ending])
     }
     let reports = zip(outcomes, judgements).map { ScenarioReport([$0], [$1], exitCode: .done) }
+    // The reports scroll past together, so none is shortened to fit the terminal.
+    var options = frame.options
+    if options.charts == nil { options.height = nil }
     let whole = reports.map { report in
       let name = frame.format == .terminal ? terminalSafe(report.outcomes[0].name) + "\n" : ""
       return ReportSection(
         in: [.terminal, .markdown],
-        [.rendered(name + report.rendered(as: frame.format, frame.options))])
+        [.rendered(name + report.rendered(as: frame.format, options))])
     }
     let brief = reports.map { report in
       let outcome = report.outcomes[0]

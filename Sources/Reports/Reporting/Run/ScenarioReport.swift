@@ -97,7 +97,7 @@ package struct ScenarioReport: Exportable {
     // Asking for labels or metrics replaces the first screen with the table of all metrics.
     let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
     guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-      return FirstScreen(self, summary, frame).blocks
+      return ScreenLayout(FirstScreen(self, summary, frame)).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     var text = summary.verdict()

@@ -71,19 +71,23 @@ extension Headline {
       let winners = ranking.winners.map { names[$0] }
       let verb = (winners.count > 1 ? "do" : "does") + (names.count > 2 ? " best" : " better")
       let merit = ranking.isTradeOff ? " on the \(lead.row.subject)" : ""
-      return finding(lead.row, lead.loser, "\(winners.listed) \(verb)\(merit): ")
+      return finding(lead.row, lead.loser).after(conclusion: "\(winners.listed) \(verb)\(merit)")
     }
     let differing = table.isComparable.normal ? "faults" : "loads"
-    let opening =
+    let conclusion =
       table.isComparable.normal && table.isComparable.failures
-      ? "no design is clearly better: "
-      : "the designs have different \(differing), so none is ranked: "
+      ? "no design is clearly better"
+      : "the designs have different \(differing), so none is ranked"
+    return findingWithoutWinner?.after(conclusion: conclusion)
+  }
+
+  private var findingWithoutWinner: VerdictLine? {
     let notable = table.differences.filter { $0 != .traffic } + table.harms
-    if notable.isEmpty, let design = isolatedDesigns.first { return isolation(of: design, opening) }
+    if notable.isEmpty, let design = isolatedDesigns.first { return isolation(of: design) }
     guard let row = (notable + table.latencies).first else { return nil }
     let (design, isRanked) = (table.worst(in: row), !table.best(in: row).isEmpty)
     return table.cards[design].showsHarm(row) && !isRanked
-      ? harm(row, design, opening) : finding(row, design, opening)
+      ? harm(row, design) : finding(row, design)
   }
 
   /// The designs whose clusters share nothing, if the regions of another design do share objects.
@@ -93,9 +97,8 @@ extension Headline {
   }
 
   private func isolation(of design: Int, _ opening: String = "") -> VerdictLine {
-    let clause = "the clusters share nothing, so none sees another's objects"
-    var found = VerdictLine(
-      nil, .init(clause: clause, reason: nil), opening: "\(opening)in \(names[design]), ")
+    let clause = "the clusters of \(names[design]) share nothing, so none sees another's objects"
+    var found = VerdictLine(nil, .init(clause: clause, reason: nil), opening: opening)
     (found.designs, found.need, found.isBeyondRows) = ([design], .required, true)
     return found
   }
@@ -165,7 +168,9 @@ extension Headline {
   /// that have the same harm for the same reason.
   private func harm(_ row: ScoreRow, _ design: Int, _ opening: String = "") -> VerdictLine {
     let alike = names.indices.filter { $0 != design && hasSameHarm($0, as: design, in: row) }
-    return sentence(row, statement(of: design).claims(about: row)[0], of: [design] + alike, opening)
+    var statement = statement(of: design)
+    if !alike.isEmpty { statement.design = nil }
+    return sentence(row, statement.claims(about: row)[0], of: [design] + alike, opening)
   }
 
   /// Returns `claim` as a sentence about the first of `designs`, which the others resemble.
@@ -174,13 +179,16 @@ extension Headline {
   ) -> VerdictLine {
     let alike = designs.dropFirst().map { names[$0] }
     let others = alike.isEmpty ? "" : ", much as in \(alike.listed)"
-    var found = VerdictLine(row, claim, opening: "\(opening)in \(names[designs[0]])\(others), ")
+    let owner = claim.namesDesign ? "" : "in \(names[designs[0]])\(others), "
+    var found = VerdictLine(row, claim, opening: opening + owner)
     (found.designs, found.isUnended) = (designs, table.cards[designs[0]].isUnended(row))
     return found
   }
 
   private func statement(of design: Int) -> Statement {
-    Statement(causes: causes[design], provider: table.provider)
+    var statement = Statement(causes: causes[design], provider: table.provider)
+    statement.design = names[design]
+    return statement
   }
 
   private func hasSameHarm(_ other: Int, as design: Int, in row: ScoreRow) -> Bool {
@@ -217,14 +225,15 @@ extension Headline {
     if row == .lagMedian, !card.showsHarm(row) {
       let peak = card.showsHarm(.lagLongest) ? card[.lagLongest]?.bound : nil
       let ending = peak.map { ", and at worst \(row.text(of: $0))" } ?? ""
-      return .init(
-        clause: "synchronizing a change takes \(row.text(of: own))\(ending)", reason: nil)
+      let clause = "\(names[design]) takes \(row.text(of: own)) to synchronize a change\(ending)"
+      return .init(clause: clause, reason: nil, namesDesign: true)
     }
     guard row == .cost, !table.isCostOfTraffic,
       let least = table.best(in: row).compactMap({ table.cards[$0][row]?.value }).min(),
       0 < least, least < own
     else { return nil }
-    return .init(clause: "a month costs \(row.text(of: own - least)) more", reason: nil)
+    let clause = "\(names[design]) costs \(row.text(of: own - least)) more a month"
+    return .init(clause: clause, reason: nil, namesDesign: true)
   }
 }
 

@@ -17,11 +17,15 @@ package struct Statement {
     var place: Labels?
     /// The period of its figure.
     var period: FaultPeriod?
+    /// Whether the clause names its design, which a comparison otherwise puts before it.
+    var namesDesign: Bool = false
   }
 
   let causes: MeasuredCauses
   /// The prefix that all regions have in common, such as "aws:".
   let provider: String
+  /// The name of the design in a comparison; nil if no clause is to mention it.
+  var design: String?
 
   package init(causes: MeasuredCauses, provider: String) {
     self.causes = causes
@@ -70,6 +74,7 @@ package struct Statement {
       first.clause = "\(PeriodWords(outcome).before), \(first.clause)"
     }
     first.period = card.stated(row)?.period
+    first.namesDesign = card.stated(row).map { subject(of: row, $0) != nil } ?? false
     if row == .regionsDown { first.clause += extentOfDowntime }
     var others: [(claim: Claim, isNeeded: Bool)] = []
     if row == .callDowntime, let main = card.mainCallOutage {
@@ -116,20 +121,24 @@ package struct Statement {
   func claim(about row: ScoreRow, _ figure: ScoreFigure, against best: ScoreFigure) -> Claim {
     precondition(row.measured != nil, "\(row) has no figures by place")
     let (own, other) = (row.text(of: figure.value), row.text(of: best.value))
+    // The clause on a share goes on after its figure, and has no room for the design there.
+    let namesDesign = design != nil && row.unit == .nanoseconds
+    let owner = namesDesign ? " in \(design ?? "")" : ""
+    let period = row.isNormal && outcome.isDisturbed ? "\(PeriodWords(outcome).before), " : ""
     func clause(_ value: String, contrast: String) -> String {
       var phrasing = Phrasing(
         figure, value: value, region: figure.region.map(shortName), in: outcome)
       phrasing.scope = scope(of: row, figure)
-      (phrasing.scope.contrast, phrasing.scope.endsWithPeriod) = (contrast, outcome.isDisturbed)
-      return row.declaration.clause(phrasing)
+      phrasing.scope.contrast = owner + contrast
+      return period + row.declaration.clause(phrasing)
     }
     let isInOtherRegion = figure.filter[.region] != card.stated(row)?.filter[.region]
     let hasOwnCause =
       figure.filter[.load] != nil || isInOtherRegion || figure.period != card.stated(row)?.period
     var claim = Claim(
-      clause: clause(own, contrast: " against \(other)"),
+      clause: clause(own, contrast: " (against \(other))"),
       reason: hasOwnCause ? causes.reason(for: row, figure) : causes.reason(for: row),
-      place: figure.isEverywhere ? nil : figure.place)
+      place: figure.isEverywhere ? nil : figure.place, namesDesign: namesDesign)
     // The ratio is that of the rounded figures, so that a reader can check it.
     guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,
       let high = ParsedQuantity(own)?.value, let low = ParsedQuantity(other)?.value, low > 0,
@@ -161,7 +170,8 @@ package struct Statement {
     else {
       return Claim(
         clause: clause(row, figure, scope(of: row, figure)),
-        reason: causes.reason(for: row, figure), place: figure.place)
+        reason: causes.reason(for: row, figure), place: figure.place,
+        namesDesign: subject(of: row, figure) != nil)
     }
     return Claim(
       clause: clause(about: outage, isLocal: true), reason: reason(for: outage), place: figure.place
@@ -230,6 +240,7 @@ package struct Statement {
     var phrasing = Phrasing(
       figure, value: row.text(of: figure.value), region: figure.region.map(shortName), in: outcome)
     phrasing.scope = scope
+    phrasing.scope.design = subject(of: row, figure)
     if figure.outages.count > 1, let longest = figure.outages.map(\.length).max(),
       longest < figure.value ?? 0
     {
@@ -242,6 +253,13 @@ package struct Statement {
       ? ", and two primaries remain at the end of the run"
       : ending(of: figure)
     return opening + row.declaration.clause(phrasing) + (figure.isUnrecovered ? ending : "")
+  }
+
+  /// Returns the design if the clause about `figure` has it as its subject. An outage of one among
+  /// several clusters has that cluster instead.
+  private func subject(of row: ScoreRow, _ figure: ScoreFigure) -> String? {
+    guard row == .apiDowntime, figure.value != nil, !figure.isUnanswered else { return nil }
+    return scope(of: row, figure).owner == nil ? design : nil
   }
 
   private func shortName(_ region: String) -> String { String(region.trimmingPrefix(provider)) }

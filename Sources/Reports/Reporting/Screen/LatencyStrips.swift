@@ -9,7 +9,8 @@ struct LatencyStrips {
   let row: ScoreRow
   let columns: [ScreenColumn]
 
-  func lines(in frame: ReportFrame) -> [Line] {
+  /// Returns the title, the strips and their axis, which `isCompact` puts on a single line.
+  func lines(in frame: ReportFrame, isCompact: Bool = false) -> [Line] {
     // A design keeps its color where an earlier one has no such latency.
     let shown = self.columns.indices.filter { self.columns[$0].card[row] != nil }
     let columns = shown.map { self.columns[$0] }
@@ -51,7 +52,8 @@ struct LatencyStrips {
     }
     var lines = title.wrapped(to: room).map { Line($0.paddedRight(to: room), .title) }
     lines[lines.count - 1].append(head)
-    return lines + strips + plot.xAxisLines(axis.ticks)
+    let ticks = axis.ticks
+    return lines + strips + (isCompact ? [plot.compactXAxisLine(ticks)] : plot.xAxisLines(ticks))
   }
 
   private func bars(

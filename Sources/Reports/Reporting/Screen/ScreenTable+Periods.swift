@@ -54,9 +54,9 @@ extension ScreenTable {
     return limited
   }
 
-  /// Returns the cells of `rows`. Those of the whole run come first, and need no heading.
+  /// Returns the cells of `rows`. Those of the whole run come last, and are not indented.
   func underHeadings(_ rows: [Row]) -> [[Span]] {
-    var lines = rows.filter { $0.time == nil }.map { [Span($0.label)] + $0.cells }
+    var lines: [[Span]] = []
     for time in times {
       let own = rows.filter { $0.time == time }
       guard let first = own.first else { continue }
@@ -64,7 +64,7 @@ extension ScreenTable {
         [Span(time.heading.capitalizedFirst, .title)] + first.cells.map { _ in Span("") })
       lines += own.map { [Span("  " + $0.label)] + $0.cells }
     }
-    return lines
+    return lines + rows.filter { $0.time == nil }.map { [Span($0.label)] + $0.cells }
   }
 
   /// Returns the table of a single scenario's periods. It has the time after one only if that is

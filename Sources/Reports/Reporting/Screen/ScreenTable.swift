@@ -92,12 +92,9 @@ struct ScreenTable {
     return LatencyStrips(row: row, columns: isDivided ? columns : designs)
   }
 
-  /// Returns the tables with the first `count` rows. The rows of a whole scenario share a table
-  /// with the `expectations`.
-  func blocks(count: Int, without omitted: ScoreRow?, expectations: [ExpectationTable.Row])
-    -> [ReportBlock]
-  {
-    let chosen = rows.prefix(count).filter { omitted == nil || $0.source != omitted }
+  /// Returns the tables with the `chosen` rows. The rows of a whole scenario share a table with the
+  /// `expectations`.
+  func blocks(of chosen: [Row], expectations: [ExpectationTable.Row]) -> [ReportBlock] {
     let ordered = ([nil] + ScoreRow.allCases).flatMap { source in
       chosen.filter { $0.source == source }
     }

@@ -5,6 +5,9 @@ import FedsimText
 /// The command that traces the worst outage of a report, with the seed that its chart shows, or
 /// one of the requests whose harm has no known cause.
 struct TraceHint {
+  /// The words before the command on a terminal.
+  private static let label: String = "To see why:"
+
   /// The words of the command. An option and its value count as one.
   private let words: [String]
   private var lead: String = "This command tells the story of the outage:"
@@ -35,9 +38,11 @@ struct TraceHint {
 
   /// Returns the command for a terminal, where it is continued on further lines and is never cut.
   func block(in frame: ReportFrame) -> ReportBlock {
+    let words = [Self.label] + words
+    let line = words.joined(separator: " ")
     let lines =
-      command.columns <= frame.width
-      ? [command]
+      line.columns <= frame.width
+      ? [line]
       : lineRuns(of: words.map(\.columns), in: frame.width - 4, gap: 1).map {
         words[$0].joined(separator: " ")
       }

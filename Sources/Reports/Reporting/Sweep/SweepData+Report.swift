@@ -13,12 +13,19 @@ extension SweepData: Reportable {
     let isFirst = isSearch || summary.first?.hasPrefix("Interrupted") == true
     let verdict = ReportBlock.paragraph(summary.joined(separator: " "), isLiteral: isFirst)
     let remarks = ReportBlock.group(ReportBlock.paragraphs(notes))
-    func terminalBlocks() -> [ReportBlock] {
-      let table = ReportBlock.table(terminalTable(frame))
-      let text: [ReportBlock] = isFirst ? [table, remarks] : [table, .group([verdict, remarks])]
+    func terminalBlocks(middle: ReportBlock, limit: Int) -> [ReportBlock] {
+      let text: [ReportBlock] =
+        isFirst ? [middle, remarks] : [middle, .group([verdict, remarks])]
       let opening = isFirst ? [verdict] : []
-      let room = Self.usualLines - frame.height(of: opening + text) - 1
+      let room = limit - frame.height(of: opening + text) - 1
       return opening + [.lines(picture(in: frame, height: room))] + text
+    }
+    func terminalBlocks() -> [ReportBlock] {
+      let limit = min(Self.usualLines, frame.visibleLines ?? .max)
+      let whole = terminalBlocks(middle: .table(terminalTable(frame)), limit: limit)
+      guard frame.draws, !picture(in: frame, height: limit).isEmpty else { return whole }
+      let hint = frame.wrapped("A taller window or a pipe also shows the table.", .faint)
+      return frame.firstInView(of: [whole, terminalBlocks(middle: .lines(hint), limit: limit)])
     }
     let sections = [
       ReportSection(in: [.terminal], terminalBlocks()), ReportSection(in: [.markdown], [verdict]),

@@ -141,7 +141,10 @@ package struct DesignReport: Exportable {
     }
     guard frame.format != .terminal || frame.options.charts?.isEmpty == false else {
       let words = ReportBlock.group([.emphasized(summary[0]), .list(Array(summary.dropFirst()))])
-      let screen = [downtimeBars(in: frame)] + blocks(of: featured, in: frame) + [words]
+      let (bars, middle) = (downtimeBars(in: frame), blocks(of: featured, in: frame))
+      // A low terminal does without the table, and then without the list of designs.
+      let forms = (0...middle.count).reversed().map { [bars] + middle.prefix($0) + [words] }
+      let screen = frame.firstInView(of: forms, closingLines: PlanScreen.closingLines)
       return Report(cover: { cover }, sections: [ReportSection("", screen)])
     }
     let screen = PlanScreen(
