@@ -63,7 +63,7 @@ final class KeyOrderTests: XCTestCase {
         ])
       )
     ]
-    let templates = Templates.all.map { (name: $0.name, text: $0.text) }
+    let templates = Templates.all.map { (name: $0.name, text: $0.text(in: .json)) }
     for (name, text) in LongRun.sample(files + templates, every: 8) + own {
       var findings = Findings()
       let root = try XCTUnwrap(JSONParser.parse(Array(text.utf8), findings: &findings).root, name)

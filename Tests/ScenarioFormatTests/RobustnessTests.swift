@@ -73,7 +73,7 @@ final class RobustnessTests: XCTestCase {
     ]
     let pattern = /: ("[^"\n]*"|[0-9.]+|\{[^{}\n]*\}|\[[^\[\]\n]*\])/
     for template in Templates.all {
-      let text = template.text
+      let text = template.text(in: .json)
       let places = text.matches(of: pattern).map { $0.output.1 }
       // The longest has several exchanged at once: a mistake does not end the reading.
       let runs = template.name == "annotated" ? places.count / 8 : places.count

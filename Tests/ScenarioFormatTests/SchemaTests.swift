@@ -179,7 +179,7 @@ final class SchemaTests: XCTestCase {
       XCTAssertEqual(
         Diagnostic.render(result.diagnostics, of: template.name), "", template.name)
       XCTAssertNotNil(result.plan)
-      XCTAssertTrue(template.text.hasSuffix("}\n"))
+      XCTAssertTrue(template.text(in: .json).hasSuffix("}\n"))
       XCTAssertEqual(Templates.named(template.name)?.text, template.text)
     }
     XCTAssertNil(Templates.named("no such template"))

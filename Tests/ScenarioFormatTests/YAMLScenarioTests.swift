@@ -38,7 +38,7 @@ final class YAMLScenarioTests: XCTestCase {
 
   func testTemplatesKeepTheirMeaningAndCommentsAsYAML() throws {
     try LongRun.require()
-    for template in Templates.all {
+    for template in Templates.all where template.syntax == .json {
       let yaml = ScenarioSyntax.yaml.text(ofJSON: template.text)
       XCTAssertEqual(try digest(yaml, "-"), try digest(template.text, "-"), template.name)
       XCTAssertEqual(

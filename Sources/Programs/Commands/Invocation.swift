@@ -28,13 +28,14 @@ package struct Invocation: Sendable {
       + "discover services.",
     usage: "<subcommand>",
     examples: [
-      "fedsim run builtin:three-regions",
+      "fedsim run builtin:1-one-region  # The first of 'fedsim list templates'",
       "fedsim compare builtin:etcd-stretched builtin:etcd-federated",
       "fedsim sweep builtin:etcd-{stretched,federated} --vary rtt=2ms..200ms",
-      "fedsim trace builtin:federation",
+      "fedsim new 2-three-regions -o mine.yaml",
     ])
 
   package static var rootHelp: String { HelpText.rootPage(for: root, commands: specs) }
+  private static var shortHelp: String { HelpText.shortPage(for: root, commands: specs) }
 
   package let terminal: Terminal
   package let simulator: Simulator
@@ -57,10 +58,12 @@ package struct Invocation: Sendable {
     let specs = Self.specs
     var leading = ArgumentParser(words[...], for: Self.root, others: specs)
     let (known, rest) = try leading.parseLeadingOptions()
-    if known.isOn(GlobalOptions.help) { return answer(Self.rootHelp) }
+    if known.isOn(GlobalOptions.help) {
+      return answer(words.contains("--help") ? Self.rootHelp : Self.shortHelp)
+    }
     if known.isOn(GlobalOptions.version) { return answer(Tool.version + "\n") }
     guard let name = rest.first else {
-      if words.isEmpty { return answer(HelpText.shortPage(for: Self.root, commands: specs)) }
+      if words.isEmpty { return answer(Self.shortHelp) }
       throw Self.missingSubcommand
     }
     let arguments = rest.dropFirst()

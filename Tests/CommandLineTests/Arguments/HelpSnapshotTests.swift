@@ -29,7 +29,7 @@ final class HelpSnapshotTests: XCTestCase {
       XCTAssertEqual(outside.options.map(\.label), spec?.options.map(\.label), outside.name)
     }
 
-    for words in [["--help"], ["-h"], ["help"]] {
+    for words in [["--help"], ["-h", "--help"], ["help"]] {
       let stage = Stage()
       XCTAssertEqual(stage.run(words), .done)
       XCTAssertEqual(stage.printed, Invocation.rootHelp, "\(words)")
@@ -40,6 +40,22 @@ final class HelpSnapshotTests: XCTestCase {
     XCTAssertEqual(stage.run("help", "exit-codes"), .done)
     for code in ExitCode.allCases {
       XCTAssertTrue(stage.printed.contains(" \(code.rawValue)  \(code.meaning)"), "\(code)")
+    }
+  }
+
+  func testTheShortHelpFitsOneScreenAndTheLongOneListsEveryCommand() {
+    for words in [[], ["-h"], ["--color", "never", "-h"]] {
+      let stage = Stage()
+      XCTAssertEqual(stage.run(words), .done)
+      let lines = stage.printed.components(separatedBy: "\n")
+      XCTAssertLessThanOrEqual(lines.count, 24, "The last line is the shell's prompt.")
+      XCTAssertLessThanOrEqual(lines.map(\.count).max() ?? 0, 80)
+      for name in ["run", "compare", "sweep", "play", "trace"] {
+        XCTAssertTrue(stage.printed.contains("\n  \(name) "), name)
+      }
+    }
+    for spec in Invocation.specs {
+      XCTAssertTrue(Invocation.rootHelp.contains("\n  \(spec.name) "), spec.name)
     }
   }
 

@@ -55,7 +55,7 @@ struct RandomInput {
       default: words[place] = corrupted(words[place], &draws)
       }
     }
-    return RandomInput(words: words, text: draws.pick(Templates.all).text)
+    return RandomInput(words: words, text: draws.pick(Templates.all).text(in: .json))
   }
 
   static func scenario(_ draws: inout Draws) -> RandomInput {
@@ -65,7 +65,7 @@ struct RandomInput {
       "run - --format perfetto", "compare x.json builtin:three-zones --allow-mismatch --seeds 1..1",
       "trace - --to mermaid --until 100ms", "completions zsh -- run x.json --set groups.0.",
     ]
-    var text = draws.pick(Templates.all).text
+    var text = draws.pick(Templates.all).text(in: .json)
     for _ in 0..<draws.int(in: 1...3) { text = replacingValue(text, &draws) }
     if draws.oneIn(4) { text = corrupted(text, &draws) }
     return RandomInput(words: draws.pick(uses).split(separator: " ").map(String.init), text: text)

@@ -62,7 +62,7 @@ final class GalleryTests: XCTestCase {
     let programs = try Programs.release()
     try withFolder { folder in
       let leftOut = LongRun.isSample ? Self.slowest : []
-      let all = Repository.files(below: "scenarios", withExtension: "json")
+      let all = ["json", "yaml"].flatMap { Repository.files(below: "scenarios", withExtension: $0) }
       let files = all.filter { !leftOut.contains($0) }
       let inputs = leftOut.isEmpty ? "scenarios" : files.joined(separator: " ")
       let result = try programs.run("fedsim run \(inputs) --export json=\(folder)/all.json")

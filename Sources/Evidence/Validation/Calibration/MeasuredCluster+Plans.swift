@@ -6,10 +6,10 @@ extension MeasuredCluster {
   /// The time for which a cluster is left to itself before anything is measured.
   var settling: SimDuration { .seconds(2) + longest * 4 }
 
-  /// Processors of the machine on which all members ran (`Benchmarks/README.md`).
+  /// Processors of the machine on which all members ran (`Benchmarks/measurements`).
   private static let processors = 2
   /// The processors that the members had while throughput was measured, rounded to a whole number.
-  /// The clients and the delay router used the rest (`Benchmarks/README.md`).
+  /// The clients and the delay router used the rest (`Benchmarks/measurements`).
   static let processorsUnderLoad: Int = 1
 
   /// A plan of this cluster: each member in a region of its own, clients beside their members.

@@ -127,7 +127,7 @@ public struct KubernetesSettings: Equatable, Sendable {
   }
 }
 
-/// The processing times of an API server. `Benchmarks/README.md` describes their measurement.
+/// The processing times of an API server. `Benchmarks/measurements` says how they were measured.
 public enum APIServerCosts {
   /// The mean time that a server adds to a write and to a read, beside that of etcd.
   public static var write: SimDuration { request + admission + writeResponse }

@@ -29,9 +29,12 @@ package enum HelpText {
     return sections.joined(separator: "\n")
   }
 
-  /// Returns the page for a call without arguments, which has only the main commands.
+  /// Returns the page of `fedsim` and `fedsim -h`, which has only the everyday commands and fits a
+  /// terminal of 24 lines.
   package static func shortPage(for root: CommandSpec, commands: [CommandSpec]) -> String {
-    let main = ["run", "compare", "sweep", "trace", "plan", "import", "new", "list"]
+    let main = [
+      "run", "compare", "sweep", "play", "trace", "plan", "import", "new", "list", "explain",
+    ]
     let rows = main.flatMap { name in commands.filter { $0.name == name } }.map {
       fold($0.summary, head: "  " + $0.name.paddedRight(to: 9), indent: 11)
     }

@@ -9,7 +9,8 @@ struct NewCommand: Subcommand {
     summary: "Create a scenario from a template.",
     overview:
       "Create a scenario from a template. It is written to standard output, or to a new file with "
-      + "-o.",
+      + "-o. The numbered templates are a tour in YAML, and the others are JSON. A file name that "
+      + "ends in .yaml or .json converts them.",
     usage: "[<options>] <template>",
     arguments: [
       .init(
@@ -40,7 +41,7 @@ struct NewCommand: Subcommand {
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try output.check(in: context)
-    try output.deliver(template.text, in: context)
+    try context.deliver(template.text(in: output.requestedSyntax(in: context) ?? template.syntax))
     if let path = context.options.outputPath {
       context.note("wrote '\(path)'; try: " + shellCommand("fedsim run", files: [path]))
     }

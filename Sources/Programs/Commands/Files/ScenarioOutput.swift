@@ -20,8 +20,15 @@ struct ScenarioOutput: Sendable {
 
   /// Writes the scenario `json` to the file of `--output`, or to standard output.
   func deliver(_ json: String, in context: CommandContext) throws(CommandFailure) {
-    let syntax = isYAML ? .yaml : ScenarioSyntax(fileName: context.options.outputPath ?? "")
-    try context.deliver(syntax.text(ofJSON: json))
+    try context.deliver((requestedSyntax(in: context) ?? .json).text(ofJSON: json))
+  }
+
+  /// Returns the notation that the options or the file's name ask for; nil if they leave it open.
+  func requestedSyntax(in context: CommandContext) -> ScenarioSyntax? {
+    let path = context.options.outputPath?.lowercased() ?? ""
+    if isYAML || ScenarioSyntax(fileName: path) == .yaml { return .yaml }
+    let namesJSON = [".json", ".jsonc"].contains(where: path.hasSuffix)
+    return namesJSON || context.options.format == .json ? .json : nil
   }
 }
 

@@ -42,7 +42,7 @@ package struct PlayCommand: Subcommand {
 
   /// The README's two designs without their fault. Their load is light enough for single writes to
   /// be followed, and an object exists from the start.
-  private static var defaultSources: [ScenarioSource] {
+  static var defaultSources: [ScenarioSource] {
     // With different rates, the regions do not write at the same instants.
     let rates = [("us-east-1", "2/s"), ("eu-west-1", "1.7/s"), ("ap-northeast-1", "1.3/s")]
     let load = rates.map { region, rate in

@@ -153,7 +153,7 @@ struct CalibrateCommand: Subcommand {
       "Where a tolerance has two values, the larger one applies. A line for each system counts "
       + "the rows that are outside their tolerance, out of those checked. The exit code is 1 if "
       + "there are any besides the known misses, and 4 if a file has nothing to compare. "
-      + "Benchmarks/README.md describes the file format."
+      + "Benchmarks/measurements/README.md describes the file format."
   )
   static let formats: [GlobalOptions.Format] = [.text, .json]
 

@@ -1,15 +1,30 @@
+import FedsimJSON
+
 /// Scenarios that the program itself holds, for `fedsim new` and as `builtin:<name>`.
 public enum Templates {
   public struct Template: Sendable {
     public let name: String
     /// One line for `list templates`.
     public let summary: String
-    /// "json" or "jsonc".
+    /// "json", "jsonc" or "yaml".
     public let fileExtension: String
     private let makeText: @Sendable () -> String
 
     /// The whole file, ending with a newline.
     public var text: String { makeText() }
+
+    /// The notation of `text`.
+    package var syntax: ScenarioSyntax { ScenarioSyntax(fileName: ".\(fileExtension)") }
+
+    /// Returns the file in the notation `wanted`. A YAML template loses its comments in JSON.
+    package func text(in wanted: ScenarioSyntax) -> String {
+      guard syntax == .yaml else { return wanted.text(ofJSON: text) }
+      guard wanted == .json else { return text }
+      guard let root = ScenarioSyntax.parse(Array(text.utf8), name: ".yaml").document.root else {
+        preconditionFailure("the template \(name) is not valid YAML")
+      }
+      return root.text(.document) + "\n"
+    }
 
     /// Creates a template whose text is built on demand, since every command lists their names.
     init(
@@ -21,7 +36,7 @@ public enum Templates {
   }
 
   /// In the order in which they are listed.
-  public static let all = starters + gallery
+  public static let all = tour + starters + gallery
 
   private static let starters: [Template] = [
     Template(

@@ -1,0 +1,1 @@
+../../../../scenarios/tour/1-one-region.yaml

@@ -1,0 +1,1 @@
+../../../../scenarios/tour/2-three-regions.yaml

@@ -1,0 +1,1 @@
+../../../../scenarios/tour/3-lost-leader.yaml

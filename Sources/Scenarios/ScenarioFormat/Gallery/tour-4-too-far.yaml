@@ -1,0 +1,1 @@
+../../../../scenarios/tour/4-too-far.yaml

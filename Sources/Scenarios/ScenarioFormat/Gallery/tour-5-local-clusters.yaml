@@ -1,0 +1,1 @@
+../../../../scenarios/tour/5-local-clusters.yaml

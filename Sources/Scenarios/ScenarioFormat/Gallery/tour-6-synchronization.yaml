@@ -1,0 +1,1 @@
+../../../../scenarios/tour/6-synchronization.yaml

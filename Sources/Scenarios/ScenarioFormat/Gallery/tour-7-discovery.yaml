@@ -1,0 +1,1 @@
+../../../../scenarios/tour/7-discovery.yaml

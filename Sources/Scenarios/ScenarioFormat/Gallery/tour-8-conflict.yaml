@@ -1,0 +1,1 @@
+../../../../scenarios/tour/8-conflict.yaml
