@@ -229,7 +229,7 @@ final class ManualTableTests: XCTestCase {
       let weight = ScoreRow.weights.first { $0.row == row }.map { "\($0.weight)" } ?? ""
       return [row.title, "`\(row.rawValue)`", row.subject, weight]
     }
-    return "## Scorecard rows\n\nThe [weight](reports.md#which-harm-comes-first) applies to "
+    return "## Scorecard rows\n\nThe [weight](ranking.md#which-harm-comes-first) applies to "
       + "a figure "
       + "in seconds, in dollars, as a fraction, or to the base-2 logarithm of a count.\n\n"
       + table(["Row", "In JSON", "Meaning", "Weight"], rows)

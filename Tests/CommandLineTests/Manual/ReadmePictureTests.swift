@@ -1,23 +1,18 @@
+import FedsimPlaying
 import FedsimScenarioFormat
+import FedsimSimKernel
 import FedsimTestSupport
 import Foundation
 import XCTest
 
-/// Turns the output of the README's first command into its picture. `.ci/update` writes it.
+@testable import FedsimCommands
+@testable import FedsimReporting
+
+/// Draws the README's pictures from the program's real output. `.ci/update` writes them.
 final class ReadmePictureTests: XCTestCase {
-  private static let path: String = "Sources/Documentation/answer.svg"
-  /// The size of a character and the margin, in pixels.
-  private static let (width, height, margin): (Int, Int, Int) = (8, 16, 16)
-  /// The attributes of each of the terminal's styles, by its SGR parameters.
-  private static let styles: [Substring: String] = [
-    "": "", "1": #" font-weight="bold""#, "2": #" opacity=".7""#, "38;5;75": ##" color="#5fafff""##,
-    "38;5;214": ##" color="#ffaf00""##, "38;5;203": ##" color="#ff5f5f""##,
-  ]
-  /// The lines of each box-drawing character within its cell.
-  private static let strokes: [Character: String] = [
-    "─": "m0 8h8", "━": "m0 7.5h8m0 1h-8", "│": "m4 0v16", "└": "m4 0v8h4", "┴": "m0 8h8m-4 0v-8",
-    "├": "m4 0v16m0-8h4", "┤": "m4 0v16m0-8h-4", "┼": "m0 8h8m-4-8v16",
-  ]
+  /// The keys of the animation, by the second at which they are pressed. Tokyo is cut off, Virginia
+  /// puts a new value, Tokyo reads the old one, and the partition heals.
+  private static let keys: [Int: String] = [11: "3c", 14: "1p", 16: "3g", 20: "c"]
 
   func testThePictureIsTheOutputOfTheFirstCommand() throws {
     let readme = try Repository.text(of: "README.md")
@@ -26,9 +21,34 @@ final class ReadmePictureTests: XCTestCase {
     let result = try Programs.release().run(
       "TERM=xterm-256color \(command) --color always --charset block --theme dark 2> /dev/null")
     XCTAssertEqual(result.status, 0, result.output)
-    let picture = try draw("$ \(command)\n" + result.output)
-    if Pinned.isUpdating { try Pinned.write(picture, to: Self.path) }
-    XCTAssertEqual(try Repository.text(of: Self.path), picture, "Run .ci/update.")
+    let rows = result.output.components(separatedBy: "\n").dropLast()
+    XCTAssertLessThanOrEqual(rows.count, 35, result.output)
+    try check(TerminalPicture.still(["$ \(command)"] + rows), isSavedAs: "answer.svg")
+  }
+
+  func testTheAnimationHasTheFramesOfPlay() throws {
+    try LongRun.require()
+    let scenarios = try PlayCommand.defaultSources.map { source in
+      let read = source.read(try source.bytes(in: Stage().terminal), overrides: [])
+      return PlayedScenario(try XCTUnwrap(read.plan), loadFile: ScenarioSource.matrix)
+    }
+    let player = try Player(scenarios)
+    var options = ReportOptions.plain
+    (options.color, options.charset) = (true, .block)
+    var frames: [[String]] = []
+    for second in 1...29 {
+      try player.work()
+      for _ in 0..<10 {
+        player.elapse(.milliseconds(100))
+        try player.work()
+      }
+      try player.type(Self.keys[second] ?? "")
+      guard second >= 9 else { continue }
+      let lines = player.frame(columns: 80, rows: 24, charset: .block)
+      frames.append(lines.map(LineRenderer(options).text))
+    }
+    XCTAssertTrue(frames[9].joined().contains("stale"), frames[9].joined(separator: "\n"))
+    try check(TerminalPicture.animation(frames, stillIndex: 9), isSavedAs: "play.svg")
   }
 
   /// An installed program has no checkout, so it needs templates to draw the same picture.
@@ -40,51 +60,9 @@ final class ReadmePictureTests: XCTestCase {
     }
   }
 
-  /// The picture has a terminal's dark background, so that it is legible on any page.
-  private func draw(_ output: String) throws -> String {
-    let rows = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
-    let (width, height) = (
-      80 * Self.width + 2 * Self.margin, rows.count * Self.height + 2 * Self.margin
-    )
-    var lines = [
-      #"<svg xmlns="http://www.w3.org/2000/svg" width="\#(width)" height="\#(height)" "#
-        + ##"viewBox="0 0 \##(width) \##(height)" color="#e6edf3" font-size="13.3" "##
-        + #"font-family="Menlo, 'DejaVu Sans Mono', Consolas, monospace">"#,
-      "<style>text,.bar{fill:currentColor}.line{fill:none;stroke:currentColor}</style>",
-      ##"<rect width="100%" height="100%" rx="8" fill="#161b22" stroke="#3d444d"/>"##,
-    ]
-    for (index, row) in rows.enumerated() {
-      var column = 0
-      for span in row.matches(of: /\x1B\[([\d;]+)m(.*?)\x1B\[0m|([^\x1B]+)/) {
-        let text = span.2 ?? span.3 ?? ""
-        let style = try XCTUnwrap(Self.styles[span.1 ?? ""], "\(span.1 ?? "")")
-        let shapes = shapes(of: text, column: column, row: index)
-        if !shapes.isEmpty { lines.append("<g\(style)>\(shapes)</g>") }
-        column += text.count
-      }
-    }
-    return (lines + ["</svg>\n"]).joined(separator: "\n")
-  }
-
-  /// Returns `text` on the terminal's grid. Bars and lines are paths, because fonts differ in them.
-  private func shapes(of text: Substring, column: Int, row: Int) -> String {
-    let y = Self.margin + row * Self.height
-    var (bars, lines, letters, positions): (String, String, String, [String]) = ("", "", "", [])
-    for (offset, character) in text.enumerated() where character != " " {
-      let x = Self.margin + (column + offset) * Self.width
-      if let level = Array("▁▂▃▄▅▆▇█").firstIndex(of: character) {
-        bars += "M\(x) \(y + Self.height)h8v-\(2 * level + 2)h-8z"
-      } else if let stroke = Self.strokes[character] {
-        lines += "M\(x) \(y)\(stroke)"
-      } else {
-        letters += ["&": "&amp;", "<": "&lt;"][character] ?? String(character)
-        positions.append("\(x)")
-      }
-    }
-    let words = #"<text x="\#(positions.joined(separator: " "))" y="\#(y + 12)">\#(letters)</text>"#
-    return [("bar", bars), ("line", lines)].filter { !$1.isEmpty }.map {
-      #"<path class="\#($0)" d="\#($1)"/>"#
-    }.joined()
-      + (letters.isEmpty ? "" : words)
+  private func check(_ picture: String, isSavedAs name: String) throws {
+    let path = "Sources/Documentation/\(name)"
+    if Pinned.isUpdating { try Pinned.write(picture, to: path) }
+    XCTAssertTrue(try Repository.text(of: path) == picture, "\(name) is outdated. Run .ci/update.")
   }
 }
