@@ -65,7 +65,9 @@ final class ThesisTests: XCTestCase {
       let regions = draw.regions(3)
       let far = draw.duration(.milliseconds(100) ... .milliseconds(900))
       let medians = try ["rtt=20ms", "rtt=\(far)"].map { distance in
-        try federated(over: regions, set: [distance]).run(seed: draw.seed)
+        // The median of a few dozen writes would vary by more than the tolerance.
+        try federated(over: regions, set: [distance, #"load.0.arrivals={"poisson":"20/s"}"#])
+          .run(seed: draw.seed)
           .duration("client.write.latency p50")
       }
       try require(medians[1] < medians[0] * 1.2, "the medians are \(medians)")

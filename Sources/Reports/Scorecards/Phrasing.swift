@@ -43,7 +43,9 @@ package struct Phrasing: Sendable {
     (self.figure, self.value, request) = (figure, value, figure.failingRequest(in: outcome))
     (periods, isFederation) = (PeriodWords(outcome, figure.period), outcome.hasFederation)
     if figure.isEverywhere {
-      (place, worstPlace, origin) = (" in every region", " in every region", " from each region")
+      // The region that makes a change does not wait for it.
+      let everywhere = figure.metric == .syncLag ? " in every receiving region" : " in every region"
+      (place, worstPlace, origin) = (everywhere, everywhere, " from each region")
     } else if let region {
       (place, worstPlace, origin) = (
         " in \(region)", " in the worst region, \(region)", " sent from \(region)"

@@ -25,8 +25,7 @@ struct BlamedSettings {
   private let causes: MeasuredCauses
   private let context: String
 
-  init(in design: RandomDesign, _ context: String) throws {
-    let outcome = try design.outcome()
+  init(in design: RandomDesign, _ outcome: Outcome, _ context: String) {
     (self.design, self.context) = (design, context)
     causes = MeasuredCauses(outcome, Scorecard(outcome))
   }
@@ -40,7 +39,7 @@ struct BlamedSettings {
       ($0, causes.missingPods($0))
     }
     for found in causes.allBreakdowns where found.row != .callDowntime {
-      claims.append((try XCTUnwrap(card[found.row]), found))
+      claims.append((try XCTUnwrap(found.figure), found))
     }
     var reruns: [[String]: MeasuredCauses] = [:]
     func rerun(_ overrides: [String]) throws -> MeasuredCauses {
@@ -61,10 +60,13 @@ struct BlamedSettings {
     }
     // A cause without parts claims its whole figure.
     for row in card.harms where !causes.allBreakdowns.contains(where: { $0.row == row }) {
-      guard let figure = card[row], let cause = causes.reason(for: row)?.cause,
+      guard let figure = card.stated(row), let cause = causes.reason(for: row)?.cause,
         let overrides = try cure(of: cause, in: row, figure)
       else { continue }
-      let after = try rerun(overrides).card[row].map { $0.value ?? .max } ?? 0
+      // Other clients may be slow for another reason, or get no answer at all.
+      let cured = try rerun(overrides).card
+      let ofSameClients = cured.figure(row, at: figure.place, in: figure.period)
+      let after = (ofSameClients ?? cured.stated(row)).map { $0.value ?? .max } ?? 0
       XCTAssertLessThanOrEqual(after, (figure.value ?? .max) / 2, "\(overrides): \(row)\(context)")
     }
   }

@@ -1,5 +1,7 @@
+import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
+import FedsimStatistics
 import FedsimTestSupport
 import Foundation
 import XCTest
@@ -32,7 +34,7 @@ final class ReportPropertyTests: XCTestCase {
       var draws = Draws(seed: seed, .operations, part)
       let design = RandomDesign(application: &draws)
       let context = "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)"
-      try BlamedSettings(in: design, context).check()
+      try BlamedSettings(in: design, design.outcome(), context).check()
     }
   }
 
@@ -47,18 +49,28 @@ final class ReportPropertyTests: XCTestCase {
       XCTAssertLessThanOrEqual(report.screen.count { $0 == "\n" }, 40, context)
       let outages = report.findings.compactMap { $0.prefixMatch(of: /Users .*?\)/)?.output }
       XCTAssertEqual(Set(outages).count, outages.count, "An outage is stated twice.\(context)")
-      checkNumbers(in: report, context)
-      checkUnendedHarms(in: report, context)
-      try checkComparison(of: design, context)
+      let outcome = try design.outcome()
+      checkNumbers(in: report, of: outcome, context)
+      checkUnendedHarms(in: report, of: outcome, context)
+      try checkComparison(of: design, outcome, context)
       try checkLongerRun(of: design, report, context)
       try checkHarmlessFault(of: design, report, context)
-      try BlamedSettings(in: design, context).check()
+      try BlamedSettings(in: design, outcome, context).check()
     }
   }
 
   /// Each harm that has not ended has a sentence with a cause, before any on normal operation.
-  private func checkUnendedHarms(in report: PrintedReport, _ context: String) {
-    let open = report.harms.filter { report[$0]?.status != "measured" }
+  private func checkUnendedHarms(in report: PrintedReport, of outcome: Outcome, _ context: String) {
+    let card = Scorecard(outcome)
+    // The sentences on a downtime and on the longest delay also stand for these rows.
+    let repeated = card.harms.filter { row in
+      let figure = card.stated(row)
+      return figure?.isUnanswered == true || card[row]?.isUnanswered == true && figure?.bound != nil
+        || card.isCoveredByLongestDelay(row)
+    }
+    let open = report.harms.filter { id in
+      report[id]?.status != "measured" && !repeated.contains { $0.rawValue == id }
+    }
     let sentences = report.findings.prefix { !$0.hasPrefix("Before the fault") }.filter {
       $0.contains(/no recovery by the end|does not finish|is unknown|primaries remain/)
         && $0.contains(/because|same reason|under a fault/)
@@ -67,8 +79,10 @@ final class ReportPropertyTests: XCTestCase {
   }
 
   /// If a variant clearly differs in any row, the first sentence is about a row that differs.
-  private func checkComparison(of design: RandomDesign, _ context: String) throws {
-    let outcomes = try [[], ["rtt=30ms"]].map(design.outcome)
+  private func checkComparison(of design: RandomDesign, _ outcome: Outcome, _ context: String)
+    throws
+  {
+    let outcomes = [outcome, try design.outcome(overrides: ["rtt=30ms"])]
     let summary = ReportSummary(outcomes)
     let differing = ScoreRow.allCases.filter { row in
       let figures = summary.table.cards.compactMap { $0[row] }
@@ -79,9 +93,13 @@ final class ReportPropertyTests: XCTestCase {
     }
     for designs in [outcomes, [outcomes[0]]] { try ScreenRules.check(designs, context) }
     let verdict = summary.verdict()
-    guard !differing.isEmpty else { return }
+    // Traffic never decides, and neither does a p99 after the fault that is no harm.
+    let undeciding: [ScoreRow] = [.traffic, .of(.call, .after, isTail: true)]
+    guard differing.contains(where: { !undeciding.contains($0) }) else { return }
+    // A row shows the worst region, but designs can also differ in another.
+    let differingLocally = summary.table.localLosses.map(\.row)
     XCTAssertTrue(
-      differing.contains { $0 == verdict.findings[0].row },
+      (differing + differingLocally).contains { $0 == verdict.findings[0].row },
       "\(differing): \(verdict.lead)\(context)")
   }
 
@@ -121,9 +139,23 @@ final class ReportPropertyTests: XCTestCase {
     XCTAssertEqual(Set(report.harms).subtracting(calm.harms), [], context)
   }
 
-  /// Every number in the verdict is the value of a cell or of one region's outage, and every number
-  /// in the sentence of a cause is that of a part or of the total.
-  private func checkNumbers(in report: PrintedReport, _ context: String) {
+  /// Returns the figures of the clients whom a fault has slowed down, before it and under it. A cell
+  /// has only the worst region, so these are read from the histograms.
+  private func slowdowns(in outcome: Outcome) -> [(Int64, String)] {
+    let card = Scorecard(outcome)
+    return card.harms.flatMap(card.harmfulChanges).flatMap { change in
+      [change.before, change.figure].compactMap { figure -> (Int64, String)? in
+        guard let figure, let metric = figure.metric else { return nil }
+        let measured = outcome.limited(to: figure.period).value(
+          metric, figure.statistic, filter: figure.filter, phase: figure.phase)
+        return measured.merged.map { ($0, change.row.unit == .nanoseconds ? "ns" : "ppm") }
+      }
+    }
+  }
+
+  /// Every number in the verdict is the value of a cell, or of one region's outage or slowdown.
+  /// Every number in the sentence of a cause is that of a part or of the total.
+  private func checkNumbers(in report: PrintedReport, of outcome: Outcome, _ context: String) {
     let cells =
       report.scorecard.compactMap { cell in cell.value.map { ($0, cell.unit) } }
       + ["client.call.downtime", "client.capacity.lostFor", "run.unrecovered"].flatMap(
@@ -132,7 +164,8 @@ final class ReportPropertyTests: XCTestCase {
       + report.values(of: "client.call.failedInOutage").map { ($0, "ppm") }
     // One sentence repeats the scenario's faults, and others may end with those that still last.
     for sentence in report.verdict where !sentence.hasPrefix("In this run") {
-      check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: cells, context)
+      let values = sentence.contains("instead of") ? cells + slowdowns(in: outcome) : cells
+      check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: values, context)
     }
     for cause in report.causes {
       let amounts =

@@ -46,11 +46,13 @@ struct Bottleneck {
       }
     }
     return waits.sorted { $0.key < $1.key }.compactMap { labels, samples in
-      // A slowed-down disk delays nothing unless something is written to it.
-      if labels[.kind] == QueueKind.slowDisk.rawValue,
-        outcome.histogram(.walFsync, filter: Labels(.region, labels[.from] ?? "")).max < samples.min
-      {
-        return nil
+      // A slowed-down disk delays nothing unless the clients' cluster writes to it.
+      if labels[.kind] == QueueKind.slowDisk.rawValue {
+        let region = labels[.from] ?? ""
+        let longestFsync = outcome.histogram(.walFsync, filter: Labels(.region, region)).max
+        if longestFsync < samples.min || scope.memberRegions?.contains(region) == false {
+          return nil
+        }
       }
       let ends = [labels[.from], labels[.to]].map { outcome.withoutProvider($0 ?? "") }
       return labels[.kind].flatMap(QueueKind.init).map { ($0, ends.distinct, samples) }

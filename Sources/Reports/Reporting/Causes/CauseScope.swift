@@ -9,6 +9,8 @@ struct CauseScope {
   var cluster: String?
   /// The regions through which their requests pass; nil for all.
   var regions: [String]?
+  /// The regions of the members that serve their requests; nil for all.
+  var memberRegions: [String]?
 
   static let wholeRun: CauseScope = CauseScope()
 
@@ -60,7 +62,8 @@ extension CauseScope {
     // A federation with a hub forwards writes to it.
     let used = outcome.clusters.filter { [cluster, outcome.settings[.hub]].contains($0.name) }
     let homes = used.flatMap(\.members).compactMap(outcome.regionIndex(ofMember:))
-    regions = [region] + homes.map { outcome.regions[$0] }
+    memberRegions = homes.map { outcome.regions[$0] }
+    regions = [region] + (memberRegions ?? [])
   }
 }
 

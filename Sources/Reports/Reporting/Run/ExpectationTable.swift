@@ -177,6 +177,8 @@ extension Judgement.Item {
     let quantity = statistic == .count ? Quantity.count : Quantity(metric.entry.unit)
     let scale = quantity.scale(for: [rule.limit], unit: unit)
     let measured = actual.map { value in
+      // "None" suits a downtime, but not a success rate.
+      if isRounded, value == 0, quantity == .ratio, rule.limit > 0 { return "0%" }
       if isRounded, unit == .auto { return quantity.plainText(value) }
       let fitsScale =
         value == 0 || Int128(value) * 10 >= Int128(scale.size) && value / scale.size < 10_000

@@ -137,10 +137,18 @@ extension Headline {
       let payer = ranking.winners.first { !table.best(in: row).contains($0) } ?? winner
       let isFirstOfPeriod = row.measured != nil && !periods.contains(row.measured?.period)
       let isRequired = found.isEmpty || isFirstOfPeriod
-      found.append(finding(row, payer, opening, need: isRequired ? .required : .optional))
+      let start = rival(of: payer, in: row).map { "against \($0), \(opening)" } ?? opening
+      found.append(finding(row, payer, start, need: isRequired ? .required : .optional))
       periods.append(row.measured?.period)
     }
     return found
+  }
+
+  /// Returns the name of the design that beats `design` in `row`; nil if there is only one other.
+  private func rival(of design: Int, in row: ScoreRow) -> String? {
+    guard names.count > 2 else { return nil }
+    let best = table.contrast(in: row, of: design)?.rival ?? table.best(in: row).first
+    return best.flatMap { $0 == design ? nil : names[$0] }
   }
 
   /// Returns the sentence on the downtime of one region.

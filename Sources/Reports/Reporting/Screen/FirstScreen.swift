@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 
 /// What `run` and `compare` can show first: the question, pictures, tables and a short verdict.
 /// `ScreenLayout` chooses among them for a terminal.
@@ -129,7 +130,10 @@ package struct FirstScreen {
       !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil
       ? ", --advise" : ""
     let more = isShortened ? "taller window, --chart answer" : "--chart latency,answer,why"
+    // The scenario's warnings are printed before the run, so they have scrolled away.
+    let codes = report.shown.flatMap(\.warnings).map(\.code).filter { !$0.isEmpty }.distinct
+    let warnings = isShortened && !codes.isEmpty ? " Scenario warnings: \(codes.listed)." : ""
     return frame.wrapped(
-      "\(counted(count, "seed")).\(expectations) More: \(more)\(advice).", .faint)
+      "\(counted(count, "seed")).\(expectations)\(warnings) More: \(more)\(advice).", .faint)
   }
 }

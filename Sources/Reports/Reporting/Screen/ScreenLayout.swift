@@ -139,8 +139,10 @@ struct ScreenLayout {
   private func urgency(of part: Part) -> Int {
     switch part {
     case .finding: 6
-    case .request: 5
     case .row(let index) where isUsedByVerdict(index): 5
+    // The answers to the steps mean little without the question.
+    case .question where screen.requests.count > 0: 6
+    case .request: 5
     case .question, .faults: 4
     case .expectation, .story, .discovery, .object: 3
     case .write, .latency: 2

@@ -102,7 +102,11 @@ struct LagDiagnosis: Sendable {
       return .silentMember
     }
     if link.origin == setup.authority, let cause = hubLagCause(transport) {
-      return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
+      if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
+      // Further workers would wait for the same lost packets.
+      let waitsForPackets =
+        cause == .workers && isRetransmitting(between: link.origin, and: link.importer, engine)
+      return waitsForPackets ? .retransmission : cause
     }
     for (from, to) in hops(of: link) {
       if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }

@@ -16,8 +16,15 @@ struct WriteGapMeter: Sendable {
   /// The gaps that have counted as downtime.
   private var gaps: [ExpectRule.Window] = []
   private var latestBlocker: Blocker?
-  /// How the latest command failed, which stands for the cause while there is no blocker.
-  var latestFailure: CommandFailureKind = .unreachable
+  /// How the latest command since the last write failed; nil if none has.
+  var latestFailure: CommandFailureKind?
+
+  /// The cause of the seconds in which the cluster had no blocker. If no command has failed, the
+  /// user still waits for the answer that an earlier blocker, or else etcd, has delayed.
+  private var causeWithoutBlocker: String {
+    let earlierBlocker = blockers.parts.compactMap(\.cause).last
+    return latestFailure?.rawValue ?? earlierBlocker?.rawValue ?? CommandFailureKind.etcd.rawValue
+  }
 
   init(_ labels: Labels) { self.labels = labels }
 
@@ -30,7 +37,7 @@ struct WriteGapMeter: Sendable {
   mutating func recordWrite(at now: SimTime, into records: inout RunRecords) {
     // Slow writes still end at their usual intervals, except for the first.
     if let lastWrite { recordGap(now - lastWrite, until: now, into: &records) }
-    lastWrite = now
+    (lastWrite, latestFailure) = (now, nil)
     blockers = TimeByCause()
   }
 
@@ -42,7 +49,7 @@ struct WriteGapMeter: Sendable {
     guard gap > Self.threshold else { return }
     records.markUnrecovered(.apiDowntime, labels, age: gap)
     records.markStillBlocked(
-      .apiDowntimeBy, labels.with(kind: latestBlocker?.rawValue ?? latestFailure.rawValue))
+      .apiDowntimeBy, labels.with(kind: latestBlocker?.rawValue ?? causeWithoutBlocker))
   }
 
   private mutating func recordGap(
@@ -54,7 +61,7 @@ struct WriteGapMeter: Sendable {
     // The moments before the first sample and after the last belong to the loss of the cluster too.
     let isLost = blockers.parts.contains { $0.cause == .clusterLost }
     for (blocker, time) in blockers.scaled(to: gap).parts {
-      let kind = (blocker ?? (isLost ? .clusterLost : nil))?.rawValue ?? latestFailure.rawValue
+      let kind = (blocker ?? (isLost ? .clusterLost : nil))?.rawValue ?? causeWithoutBlocker
       records.count(.apiDowntimeBy, labels.with(kind: kind), time.nanoseconds)
     }
   }
