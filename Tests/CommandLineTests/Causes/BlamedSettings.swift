@@ -65,7 +65,9 @@ struct BlamedSettings {
       else { continue }
       // Other clients may be slow for another reason, or get no answer at all.
       let cured = try rerun(overrides).card
-      let ofSameClients = cured.figure(row, at: figure.place, in: figure.period)
+      let ofSameClients = cured.figuresByPlace(of: row).first {
+        $0.filter == figure.filter && $0.belongs(to: figure.period)
+      }
       let after = (ofSameClients ?? cured.stated(row)).map { $0.value ?? .max } ?? 0
       XCTAssertLessThanOrEqual(after, (figure.value ?? .max) / 2, "\(overrides): \(row)\(context)")
     }

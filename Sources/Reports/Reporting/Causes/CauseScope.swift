@@ -59,8 +59,9 @@ extension CauseScope {
   init(_ phase: RunPhase?, cluster: String?, region: String?, in outcome: Outcome) {
     self.init(phases: phase.map { [$0] }, cluster: cluster)
     guard let cluster, let region else { return }
-    // A federation with a hub forwards writes to it.
-    let used = outcome.clusters.filter { [cluster, outcome.settings[.hub]].contains($0.name) }
+    // A federation with a hub forwards writes to it, but kubectl names the cluster that it uses.
+    let hub = outcome.hasData(.nodesTotal) ? nil : outcome.settings[.hub]
+    let used = outcome.clusters.filter { [cluster, hub].contains($0.name) }
     let homes = used.flatMap(\.members).compactMap(outcome.regionIndex(ofMember:))
     memberRegions = homes.map { outcome.regions[$0] }
     regions = [region] + (memberRegions ?? [])

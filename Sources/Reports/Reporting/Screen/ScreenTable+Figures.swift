@@ -105,7 +105,8 @@ extension ScreenTable {
   func rowsByPlace(of row: ScoreRow, featuring featured: [Labels]) -> [Row] {
     var merged = table.cards[0]
     for card in table.cards.dropFirst() { merged.addFailures(of: card) }
-    var places = (featured + merged.mainChanges(in: row).map(\.figure.place)).distinct
+    let changed = merged.mainChanges(in: row).map(\.figure.place)
+    var places = (featured + changed + harmedRegions(behindWorstOf: row)).distinct
     var shown = places.map { figures(of: row, at: $0) }
     var hidden: [ScoreFigure] {
       table.cards.indices.compactMap { design in
@@ -130,6 +131,13 @@ extension ScreenTable {
       return self.row(row, figures, clients: clients(of: sample, in: row))
     }
     return hidden.isEmpty ? found : found + [rowOfWorstRegions(row)]
+  }
+
+  /// Returns the regions whose longest lag is a harm, if that to a cluster which is down is longer.
+  private func harmedRegions(behindWorstOf row: ScoreRow) -> [Labels] {
+    guard row == .lagLongest else { return [] }
+    let cards = table.cards.filter { $0.showsHarm(row) && $0.stated(row) != $0[row] }
+    return cards.compactMap { $0.stated(row)?.region }.map { Labels(.region, $0) }
   }
 
   /// Returns each design's figure of `row` for the clients at `place`.

@@ -101,7 +101,7 @@ struct LagDiagnosis: Sendable {
     {
       return .silentMember
     }
-    if link.origin == setup.authority, let cause = hubLagCause(transport) {
+    if link.origin == setup.authority, let cause = hubLagCause(transport, engine) {
       if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
       // Further workers would wait for the same lost packets.
       let waitsForPackets =
@@ -139,13 +139,15 @@ struct LagDiagnosis: Sendable {
   }
 
   /// Returns what delays the hub's controllers; nil if nothing does.
-  func hubLagCause(_ transport: FederationTransport) -> LagCause? {
+  func hubLagCause(_ transport: FederationTransport, _ engine: Engine) -> LagCause? {
     if transport.isTimingOut(setup.center) { return .silentMember }
     return switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
-    case .workers:
-      transport.silentUntil.keys.contains { isSilent($0, transport) } ? .silentMember : .workers
+    case .workers where transport.silentUntil.keys.contains(where: { isSilent($0, transport) }):
+      .silentMember
+    // Further workers would wait for the same slow commits.
+    case .workers: hasSlowDisk(setup.center, engine) ? nil : .workers
     case .listing: .hubStart
     case .retryBackoff: .retryBackoff
     default: nil

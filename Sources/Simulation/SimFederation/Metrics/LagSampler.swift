@@ -90,7 +90,8 @@ public struct LagSampler: Sendable {
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
     if let hub = diagnosis.setup.authority, undelivered > copies {
-      let blocker = engine.groups[hub].isOutOfSpace ? .quota : diagnosis.hubLagCause(transport)
+      let isFull = engine.groups[hub].isOutOfSpace
+      let blocker = isFull ? .quota : diagnosis.hubLagCause(transport, engine)
       let cause = diagnosis.isDown(hub, transport, engine) ? .outage : blocker ?? .transit
       add(undelivered - copies, cause, from: hub, to: nil)
     }
