@@ -18,6 +18,17 @@ final class ReportPropertyTests: XCTestCase {
   func testRandomApplicationsPart1() throws { try checkApplications(part: 3) }
   func testRandomApplicationsPart2() throws { try checkApplications(part: 4) }
 
+  /// In these cases, a plausible cause is the wrong one: a hub's workers beside packet loss or a
+  /// slow disk, the disk of another cluster, or broken connections although no command has failed.
+  func testCasesWithAMisleadingCause() throws {
+    try LongRun.require()
+    for (part, seed): (UInt64, UInt64) in [(2, 30), (1, 72), (2, 16), (0, 25)] {
+      var draws = Draws(seed: seed, .operations, part)
+      let design = RandomDesign(&draws)
+      try BlamedSettings(in: design, design.outcome(), "\n\(design.text)").check()
+    }
+  }
+
   func testCausesOfTroubledClustersHaveEvidence() throws {
     try LongRun.require()
     for seed in Seeds.range(LongRun.choose(quick: 2, sample: 20, long: 300)) {

@@ -42,6 +42,14 @@ final class LowTerminalTests: XCTestCase {
     }
   }
 
+  func testAShortenedScreenKeepsTheQuestionOfItsStepsAndNamesItsWarnings() throws {
+    let text = try screen(
+      ["run", "builtin:6-synchronization", "--set", "heartbeat=500ms"], rows: 26)
+    for part in ["When do the other clusters see", "get from seattle", "Scenario warnings: W2"] {
+      XCTAssertTrue(text.contains(part), "\(part)\n\(text)")
+    }
+  }
+
   func testASweepKeepsItsChartAndItsVerdict() throws {
     try withResult(of: "sweep --vary rtt=2ms,20ms,200ms --export json=sweep.json") { folder in
       let text = try screen(["report", "\(folder)/sweep.json"])

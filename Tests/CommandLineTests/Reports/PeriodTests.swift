@@ -147,6 +147,17 @@ final class PeriodTests: XCTestCase {
       screen.contains(/price is that before the fault, the median write .* in b/), screen)
   }
 
+  func testAmongThreeDesignsAPriceNamesItsRival() throws {
+    try LongRun.require()
+    let rest = "load: [{ from: c, arrivals: { fixed: 20/s } }]\n" + Self.slowLink
+    let outcomes = try [("first", "a"), ("second", "a"), ("third", "b")].map { name, leader in
+      try outcome(
+        Self.stretched.replacing("leader: a", with: "leader: \(leader)") + rest, name: name)
+    }
+    let screen = try ScreenRules.check(outcomes).replacing(/\s+/, with: " ")
+    XCTAssertTrue(screen.contains("Against first, the price is that before the fault"), screen)
+  }
+
   func testThePriceIsThatOfTheRegionThatLosesMost() throws {
     try LongRun.require()
     let rest = """
