@@ -23,9 +23,8 @@ package struct Invocation: Sendable {
   package static let root = CommandSpec(
     name: "", summary: "",
     overview:
-      "fedsim is a deterministic simulator that compares one Kubernetes or etcd cluster stretched "
-      + "over several regions with a federation of local clusters, which synchronize objects and "
-      + "discover services.",
+      "fedsim simulates one Kubernetes or etcd cluster that is stretched over regions, and a "
+      + "federation of local clusters that synchronize and discover resources.",
     usage: "<subcommand>",
     examples: [
       "fedsim run builtin:1-one-region  # The first of 'fedsim list templates'",

@@ -150,8 +150,8 @@ final class ReportPropertyTests: XCTestCase {
     XCTAssertEqual(Set(report.harms).subtracting(calm.harms), [], context)
   }
 
-  /// Returns the figures of the clients whom a fault has slowed down, before it and under it. A cell
-  /// has only the worst region, so these are read from the histograms.
+  /// Returns the figures of the clients whom a fault has slowed down, before it and under it. A
+  /// cell has only the worst region, so these are read from the histograms.
   private func slowdowns(in outcome: Outcome) -> [(Int64, String)] {
     let card = Scorecard(outcome)
     return card.harms.flatMap(card.harmfulChanges).flatMap { change in

@@ -1,7 +1,7 @@
 import XCTest
 
-/// Draws a terminal's colored output as SVG. The picture has a terminal's dark background, so that it
-/// is legible on any page.
+/// Draws a terminal's colored output as SVG. The picture has a terminal's dark background, so that
+/// it is legible on any page.
 enum TerminalPicture {
   /// The size of a character and the margin, in pixels.
   private static let (width, height, margin): (Int, Int, Int) = (8, 16, 16)
@@ -45,7 +45,8 @@ enum TerminalPicture {
     let count = frames.count
     let style = """
       <style>#film{transform:translateY(-\(stillIndex * pitch)px)}
-      @media(prefers-reduced-motion:no-preference){#film{animation:run \(count)s steps(\(count)) infinite}}
+      @media(prefers-reduced-motion:no-preference)\
+      {#film{animation:run \(count)s steps(\(count)) infinite}}
       @keyframes run{from{transform:none}to{transform:translateY(-\(count * pitch)px)}}</style>
       """
     let body = [style, "<defs>"] + definitions + ["</defs>", #"<g id="film">"#] + uses + ["</g>"]

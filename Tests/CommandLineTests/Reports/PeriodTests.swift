@@ -228,7 +228,7 @@ final class PeriodTests: XCTestCase {
     let federated = try outcome(Self.federated + rest, name: "local")
     let screen = try screen(outcome(Self.stretched + rest), federated)
     let price =
-      /price is that during the fault, the median replication lag .* is 3\d\d ms in local/
+      /price is that in local, during the fault, the median replication lag .* is 3\d\d ms/
     XCTAssertTrue(screen.contains(price), screen)
   }
 

@@ -175,7 +175,7 @@ final class ScreenContentTests: XCTestCase {
     let stage = Stage()
     XCTAssertEqual(stage.run([]), .done)
     XCTAssertLessThanOrEqual(stage.printed.count { $0 == "\n" }, 22)
-    XCTAssertEqual(Invocation.specs.count { stage.printed.contains("\n  \($0.name) ") }, 8)
+    XCTAssertEqual(Invocation.specs.count { stage.printed.contains("\n  \($0.name) ") }, 10)
   }
 
   func testATerminalGetsWarningsBrokenBetweenWords() throws {

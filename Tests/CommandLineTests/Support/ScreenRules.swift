@@ -44,8 +44,8 @@ enum ScreenRules {
     return screen
   }
 
-  /// A low terminal gets the required sentences and all warnings that a pipe gets. It gets more only
-  /// if that fits, and a terminal with room for everything gets what a pipe does.
+  /// A low terminal gets the required sentences and all warnings that a pipe gets. It gets more
+  /// only if that fits, and a terminal with room for everything gets what a pipe does.
   private static func checkLowTerminal(
     _ report: ScenarioReport, _ verdict: Conclusion, whole: String, _ context: String
   ) {

@@ -60,7 +60,7 @@ package struct ReportFrame {
     return TerminalRenderer(report, in: self).text.utf8.count { $0 == UInt8(ascii: "\n") }
   }
 
-  /// Returns the first of `forms` that stays in view with `closingLines` below it, or else the last.
+  /// Returns the first of `forms` that stays in view above `closingLines`, or else the last.
   package func firstInView(of forms: [[ReportBlock]], closingLines: Int = 0) -> [ReportBlock] {
     let limit = visibleLines ?? .max
     return forms.first { height(of: $0) + closingLines <= limit } ?? forms.last ?? []

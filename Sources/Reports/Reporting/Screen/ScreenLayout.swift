@@ -1,8 +1,8 @@
 import FedsimResults
 import FedsimScorecards
 
-/// Chooses the parts of a `FirstScreen` that fit, and puts them in order. The verdict comes last, so
-/// that it is visible when the command ends.
+/// Chooses the parts of a `FirstScreen` that fit, and puts them in order. The verdict comes last,
+/// so that it is visible when the command ends.
 struct ScreenLayout {
   /// Something that a screen can have. A part without an index can occur several times, and then
   /// stands for the first ones of its kind.
@@ -112,8 +112,8 @@ struct ScreenLayout {
     }
   }
 
-  /// Returns those of `all` that fit into `limit` lines. The main picture, the required sentences of
-  /// the verdict and the notes on what it assumes are kept even if they do not fit.
+  /// Returns those of `all` that fit into `limit` lines. The main picture, the required sentences
+  /// of the verdict and the notes on what it assumes are kept even if they do not fit.
   private func shortening(_ all: [Part], to limit: Int) -> [Part] {
     var parts: [Part] = findings.indices.filter { $0 == 0 || findings[$0].isRequired }
       .map(Part.finding)
@@ -124,7 +124,7 @@ struct ScreenLayout {
     return adding(rest, to: parts, within: limit, isShortened: true)
   }
 
-  /// Returns the picture of what the scenario's steps or the verdict are about; nil if there is none.
+  /// Returns the picture of what the scenario's steps or the verdict are about, if there is one.
   private func mainPicture(among parts: [Part]) -> Part? {
     let comparesLatency = isComparison && findings.contains { $0.row == latency?.row }
     let pictures: [(part: Part, isSuitable: Bool)] = [
