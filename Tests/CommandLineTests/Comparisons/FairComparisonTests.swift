@@ -119,7 +119,7 @@ final class FairComparisonTests: XCTestCase {
       try plan(Self.regions + $0 + rest).simulated(seed: 1)
     }
     let verdict = ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
-    XCTAssertTrue(verdict.contains("in local, 2 regions do not recover"), verdict)
+    XCTAssertTrue(verdict.contains("In local, 2 regions do not recover"), verdict)
     XCTAssertFalse(verdict.contains("Local does better"), verdict)
   }
 
