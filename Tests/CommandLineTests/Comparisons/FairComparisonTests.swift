@@ -139,7 +139,8 @@ final class FairComparisonTests: XCTestCase {
           table.best(in: row).map { 1 - $0 }, swapped.best(in: row), "\(row) \(context)")
       }
       XCTAssertEqual(table.isComparable.failures, table.isComparable.normal, context)
-      let rankings = summaries.map { $0.verdict().lead.prefix { $0 != ":" } }
+      // The first sentence names the winner.
+      let rankings = summaries.map { $0.verdict().lead.prefix { $0 != "." } }
       XCTAssertEqual(rankings[0], rankings[1], context)
     }
   }
