@@ -7,11 +7,13 @@ import XCTest
 final class ThesisTests: XCTestCase {
   private let runs: Int = LongRun.isFull ? 30 : 1
 
-  /// Returns one etcd cluster with a member in each region, and its leader in the first.
+  /// Returns one etcd cluster with a member in each region, and its leader in the first. Its links
+  /// have no jitter, so that no packet is faster than the round trip that the scenario states.
   private func stretched(over regions: [String], faults: String = "") throws -> Scenario {
     try Scenario(
       yaml: """
         duration: 15s
+        network: { jitter: none }
         warmup: 5s
         regions: \(regions)
         groups: [{ name: etcd, members: { \(regions[0]): 1, \(regions[1]): 1, \(regions[2]): 1 },

@@ -33,7 +33,8 @@ final class BatchingTests: XCTestCase {
       let rates = try clients.map { count in
         try disks.map { disk in
           let overrides = cluster + shared + ["clients=\(count)", "disk=\(disk)us"]
-          return try simulate(yaml: Self.scenario, overrides).sum(of: .operationsSucceeded)
+          // A count of the successful requests would be short by one for each client.
+          return try simulate(yaml: Self.scenario, overrides).sum(of: .okRate)
         }
       }
       let context = "FEDSIM_SEED=\(seed): \(cluster + shared), \(disks) us, \(clients): \(rates)"
