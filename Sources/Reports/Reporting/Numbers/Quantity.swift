@@ -27,6 +27,19 @@ package enum Quantity: Hashable, Sendable {
     /// Returns `value` without trailing zeros in its decimals: "2 s" and not "2.00 s".
     func shortText(_ value: Int64) -> String { withUnit(NumberText.trimmed(number(value))) }
 
+    /// Returns `value` with up to six decimals, so that a limit of 99.99% does not become 100%.
+    func preciseText(_ value: Int64) -> String { text(value, decimals: 6) }
+
+    /// Returns `value` with as many decimals as it takes to tell it from `other`, or else with all.
+    func text(_ value: Int64, apartFrom other: Int64) -> String {
+      let decimals = (1...9).first { text(value, decimals: $0) != text(other, decimals: $0) }
+      return text(value, decimals: decimals ?? 9)
+    }
+
+    private func text(_ value: Int64, decimals: Int) -> String {
+      withUnit(NumberText.trimmed(NumberText.fixed(value, per: size, decimals: decimals)))
+    }
+
     /// Returns an interval as "[1,348, 1,591]"; "-" if there is none or it is a single value.
     func bracketed(_ interval: Interval?) -> String {
       guard let interval, interval.low < interval.high else { return "-" }

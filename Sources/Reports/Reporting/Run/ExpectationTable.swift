@@ -39,6 +39,8 @@ struct ExpectationTable {
     var label: String
     var actual: String
     var limit: String
+    /// The value of which `actual` is the text.
+    let value: Int64?
     let verdict: String
     let style: Style
     /// The metric, if the expectation covers the whole run and is not relative to another figure.
@@ -56,7 +58,12 @@ struct ExpectationTable {
       guard let last = rows.last, last.label == row.label, last.verdict == row.verdict else {
         return rows.append(row)
       }
-      if last.actual != row.actual { rows[rows.count - 1].actual += " to \(row.actual)" }
+      if last.value == row.value {
+        // One of the limits may be so close that it needs more digits.
+        if row.actual.count > last.actual.count { rows[rows.count - 1].actual = row.actual }
+      } else if last.actual != row.actual {
+        rows[rows.count - 1].actual += " to \(row.actual)"
+      }
       rows[rows.count - 1].limit += ", \(row.limit)"
     }
   }
@@ -78,7 +85,8 @@ struct ExpectationTable {
     let hidden = item.isLenientPass ? item.hiddenText(in: outcomes[0], isBrief: true) : nil
     return Row(
       label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)), actual: texts.actual,
-      limit: texts.limit, verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
+      limit: texts.limit, value: item.actual,
+      verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
       style: item.style, wholeRunMetric: wholeRunMetric)
   }
 
@@ -176,16 +184,22 @@ extension Judgement.Item {
     }
     let quantity = statistic == .count ? Quantity.count : Quantity(metric.entry.unit)
     let scale = quantity.scale(for: [rule.limit], unit: unit)
-    let measured = actual.map { value in
-      // "None" suits a downtime, but not a success rate.
-      if isRounded, value == 0, quantity == .ratio, rule.limit > 0 { return "0%" }
+    // "None" suits a downtime, but not a success rate.
+    let isZeroSpelledOut = isRounded && !(quantity == .ratio && metric.entry.better == .higher)
+    func roundedText(_ value: Int64) -> String {
+      if value == 0, !isZeroSpelledOut { return scale.text(0) }
       if isRounded, unit == .auto { return quantity.plainText(value) }
       let fitsScale =
         value == 0 || Int128(value) * 10 >= Int128(scale.size) && value / scale.size < 10_000
       return fitsScale ? scale.text(value) : quantity.text(value, unit: unit)
     }
-    let isNone = isRounded && rule.limit == 0 && rule.comparison == .atMost
-    let limit = isNone ? "none" : "\(sign) \(scale.shortText(rule.limit))"
+    let measured = actual.map { value in
+      // Rounding must not make a value look as if it were on the other side of its limit.
+      let looksLikeLimit = value != 0 && roundedText(value) == roundedText(rule.limit)
+      return looksLikeLimit ? scale.text(value, apartFrom: rule.limit) : roundedText(value)
+    }
+    let isNone = isZeroSpelledOut && rule.limit == 0 && rule.comparison == .atMost
+    let limit = isNone ? "none" : "\(sign) \(scale.preciseText(rule.limit))"
     return (limit, measured ?? missing, seeds)
   }
 }
