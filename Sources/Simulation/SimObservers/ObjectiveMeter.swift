@@ -26,14 +26,23 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     /// The length and the calls of the recoveries between the first failure and the last.
     var recoveredFor: SimDuration = .zero
     var recoveredCalls: Int64 = 0
+    /// The successes that share a second with a failure but are outside the outage: before its
+    /// first failure, after its last, and at the ends of its recoveries.
+    var justBefore: Int64 = 0
+    var justAfter: Int64 = 0
+    var besideRecoveries: Int64 = 0
     /// The longest other time between two failures in different seconds.
     var longestPause: SimDuration = .zero
     /// The causes of a second that is still open, and the waits of those that are closed.
     var causes: [Cause] = []
     var waits: WaitSpans<Cause> = WaitSpans()
+    /// The times at which the successful calls of an open second began.
+    var successes: [SimTime] = []
 
     /// The calls from the second of the first failure to that of the last, without recoveries.
     var spanned: Int64 { calls - before - after - recoveredCalls }
+    /// The calls from the first failure to the last, without recoveries.
+    var callsInOutage: Int64 { spanned - justBefore - justAfter - besideRecoveries }
     /// The time from the first failure to the last, without recoveries.
     var length: SimDuration { lastFailure - firstFailure - recoveredFor }
 
@@ -41,16 +50,19 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     mutating func append(_ other: Tally) {
       let (first, last) = (failed == 0 ? calls + other.before : before, after)
       if failed == 0 {
-        endedRecovery = other.endedRecovery
+        (endedRecovery, justBefore) = (other.endedRecovery, other.justBefore)
       } else if let calls = other.endedRecovery {
         recoveredFor += other.firstFailure - lastFailure
         recoveredCalls += calls
+        besideRecoveries += justAfter + other.justBefore
       } else if other.failed > 0 {
         longestPause = max(longestPause, other.firstFailure - lastFailure)
       }
       waits.append(other.waits)
       recoveredFor += other.recoveredFor
       recoveredCalls += other.recoveredCalls
+      besideRecoveries += other.besideRecoveries
+      if other.failed > 0 { justAfter = other.justAfter }
       longestPause = max(longestPause, other.longestPause)
       add(other)
       guard failed > 0 else { return }
@@ -125,6 +137,7 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     lastCall = max(lastCall, began)
     guard let failure else {
       seconds[index].calls += 1
+      seconds[index].successes.append(began)
       return
     }
     seconds[index].add(Tally(calls: 1, failed: 1, firstFailure: began, lastFailure: began))
@@ -151,6 +164,8 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     for var second in seconds.prefix(count) {
       second.endedRecovery = recoveries.record(calls: second.calls, failed: second.failed)
       if second.failed > 0 {
+        second.justBefore = Int64(second.successes.count { $0 < second.firstFailure })
+        second.justAfter = Int64(second.successes.count { $0 > second.lastFailure })
         if second.endedRecovery != nil { failureCount += WaitSpans<Cause>.longestAbsence }
         for cause in second.causes.sorted() {
           second.waits.add(
@@ -196,7 +211,8 @@ struct ObjectiveMeter<Cause: WaitCause>: Sendable {
     result.presence.add(period.waits.presence)
     // The ends are known to about one gap, and the longest pause may hide a recovery.
     result.uncertainty += period.longestPause + meanGap
-    (result.calls, result.failed) = (result.calls + period.spanned, result.failed + period.failed)
+    result.calls += period.callsInOutage
+    result.failed += period.failed
   }
 
   /// Judges the remaining calls. If the failures have stopped, the last group is judged as a longer

@@ -36,6 +36,20 @@ final class ObjectiveMeterTests: XCTestCase {
     }
   }
 
+  func testEveryCallOfATotalOutageFailsWhereverInASecondItBeginsAndEnds() {
+    for offset: Int64 in [0, 10, 250, 990] {
+      var meter = ObjectiveMeter<String>(objective: 990_000)
+      let outages = [10_000 + offset..<13_400 + offset, 16_700 + offset..<21_150 + offset]
+      // Calls are recorded when they end, which need not be the order in which they began.
+      for time in stride(from: Int64(0), to: 60_000, by: 50).reversed() {
+        let fails = outages.contains { $0.contains(time) }
+        meter.record(began: .zero + .milliseconds(time), failure: fails ? "a" : nil)
+      }
+      let result = meter.finish()
+      XCTAssertEqual([result.calls, result.failed], [157, 157], "\(offset) ms")
+    }
+  }
+
   func testTheDowntimeIsDividedByTimeAndNotByFailedCalls() {
     var meter = ObjectiveMeter<String>(objective: 990_000)
     for call in Int64(0)..<7_000 {
