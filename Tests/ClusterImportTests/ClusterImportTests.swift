@@ -147,6 +147,8 @@ final class ClusterImportTests: XCTestCase {
       "": "it is empty", "hello": "format is unknown",
       #"{"kind":"List","items":[]}"#: "1 empty list",
       "NAME STATUS ROLES AGE\na Ready b": "kubectl get nodes -o json",
+      "PING db.us-east (10.0.0.2) 56(84) bytes of data.\n": "an entry of \"links\"",
+      "round-trip min/avg/max/stddev = 71.1/71.2/71.4/0.1 ms\n": "the output of ping",
       "| ID | STATUS | NAME | PEER ADDRS": "member list -w json",
       "# TYPE apiserver_request_total counter\nprocess_start_time_seconds 1\n": "other than etcd",
       "apiVersion: v1\nkind: Secret\n": "only 1 Secret object", #"{"groups": []}"#: "a scenario",

@@ -26,6 +26,10 @@ struct UnusedInput {
     (
       ["\0"], "binary data", "Unpack it if it is an archive."
     ),
+    (
+      ["PING ", "Pinging ", "icmp_seq=", "min/avg/max"], "the output of ping",
+      "Give its average as the \"rtt\" of an entry of \"links\" in a scenario."
+    ),
     (["Roles:  "], "a description of nodes", "Run 'kubectl get nodes -o json'."),
     (
       ["HELP etcd_server_", "TYPE etcd_server_"],
