@@ -94,6 +94,7 @@ package struct RemedyCatalog {
     let declared = ScenarioSchema.tunableKeys.first { [key, "network.\(key)"].contains($0.path) }
     guard let field = declared?.field, canSet(key) else { return [] }
     return field.tunings.filter { goal.map($0.goals.contains) ?? true }.compactMap { tuning in
+      if plan.federation?.preset?.allows(tuning, at: key) == false { return nil }
       let companionKey = tuning.companion?.prefix { $0 != "=" }
       if let companionKey, !canSet(String(companionKey)) { return nil }
       let changes = (services ?? owners(of: key)).map { service in

@@ -82,6 +82,9 @@ extension Plan {
     {
       notes += "; service discovery is assumed to bypass the hub"
     }
+    if federation.preset?.electionTimeout != nil {
+      notes += "; etcd stands in for its servers"
+    }
     let writers = loads.filter {
       $0.apiServerZone == nil && $0.mix.contains(where: \.operation.isWrite)
     }

@@ -70,6 +70,13 @@ extension FederationPreset {
   package func hasSetting(at path: String) -> Bool {
     realSettings?.contains { $0.rawValue == path } ?? true
   }
+
+  /// Returns whether the real system has the value that `tuning` gives to the key at `path`.
+  package func allows(_ tuning: Tuning, at path: String) -> Bool {
+    guard self == .clustermesh, path == Setting.endpointChoice.rawValue else { return true }
+    // A Cilium service's affinity is local, remote or none. It cannot prefer the nearest cluster.
+    return [EndpointChoice.localFirst, .all].contains { $0.rawValue == tuning.literal }
+  }
 }
 
 extension FederationPlan {
