@@ -103,6 +103,12 @@ extension FederationAgent {
     hub?.pushes?.hasCallInFlight(to: target, sentBefore: time) ?? false
   }
 
+  /// Returns whether most unanswered calls of this hub are to targets that `isIncluded` picks.
+  package func mostlyAwaitsCalls(to isIncluded: (ClusterID) -> Bool) -> Bool {
+    let targets = hub?.pushes?.targetsInFlight ?? []
+    return targets.count(where: isIncluded) * 2 > targets.count
+  }
+
   /// Returns whether the mirror of `source` has a connection that has not failed.
   public func hasConnection(to source: ClusterID) -> Bool {
     mirror(of: source).map { mirrors[$0].hasConnection } ?? false

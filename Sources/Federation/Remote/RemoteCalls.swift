@@ -103,6 +103,9 @@ struct RemoteCalls: Sendable {
     queue.waitingCount == 0 && failed[target]?.isEmpty == false
   }
 
+  /// The target of each call that waits for an answer.
+  var targetsInFlight: [ClusterID] { inFlight.map { items[$0.item].target } }
+
   func hasCallInFlight(to target: ClusterID, sentBefore time: SimTime) -> Bool {
     inFlight.prefix { $0.attempt.sentAt < time }.contains { items[$0.0].target == target }
   }

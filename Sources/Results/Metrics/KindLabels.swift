@@ -184,6 +184,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case orphaned
   /// An agent has yet to leave an etcd member that does not answer.
   case silentMember
+  /// A hub's workers wait for commits that a fault of its disks has slowed down.
+  case slowDisk
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

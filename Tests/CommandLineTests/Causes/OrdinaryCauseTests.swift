@@ -35,6 +35,23 @@ final class OrdinaryCauseTests: XCTestCase {
     }
   }
 
+  func testNeitherAFewStuckRequestsNorAnotherClustersDiskExplainTheMedianOfKubectl() throws {
+    let text = """
+      duration: 80s
+      kubernetes:
+        - { name: wide, controlPlane: { us-east-1: 1, us-east-2: 1, us-west-2: 1 }, nodes: 3,
+            podsPerNode: 2 }
+        - { name: near, controlPlane: us-east-1, nodes: 3, podsPerNode: 2 }
+      faults:
+        - { at: 20s, for: 40s, kind: slowDisk, group: near, target: us-east-1, extra: 20ms }
+        - { at: 20s, for: 40s, kind: crash, group: wide, target: us-east-2 }
+      """
+    // The member in Oregon now completes every quorum, which slows down all regions alike.
+    let screen = try screen(text)
+    let sentence = /median API write in us-east-2 [^.]* because of the round trip for a quorum/
+    XCTAssertTrue(screen.contains(sentence), screen)
+  }
+
   func testClientsLeasesAndProceduresHaveTheirCauses() throws {
     let puts =
       "{ name: puts, from: dc, member: dc-b, arrivals: { fixed: 10/s }, keys: { count: 2 } }"

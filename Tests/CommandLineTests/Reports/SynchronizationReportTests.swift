@@ -102,6 +102,60 @@ final class SynchronizationReportTests: XCTestCase {
     }
   }
 
+  func testAdviceDoesNotAskCiliumForTheNearestCluster() throws {
+    try LongRun.require()
+    for (preset, canChoose) in [("istio", true), ("clustermesh", false)] {
+      let text = """
+        duration: 10s
+        regions: [eu-central-1, us-east-1, us-west-2]
+        groups: [{ name: local, perRegion: 1 }]
+        federation: { preset: \(preset), endpointChoice: localFirst }
+        services: [{ name: shop, endpoints: { us-east-1: 1, us-west-2: 3 } }]
+        load: [{ from: eu-central-1, operation: call, arrivals: { fixed: 20/s } }]
+        """
+      let stage = Stage(input: text, simulator: .fastest)
+      XCTAssertEqual(stage.runFastest("run", "-", "--advise", "--format", "json"), .done)
+      XCTAssertEqual(stage.printed.contains("endpointChoice=nearest"), canChoose, preset)
+    }
+  }
+
+  /// Ten workers keep up without a fault, and one does not.
+  func testAHubsWorkersAreBlamedOnlyIfNoFaultHoldsThem() throws {
+    try LongRun.require()
+    let loss = "kind: linkLoss, between: [eu-central-1, ap-southeast-2], loss"
+    let cases: [(workers: Int, fault: String, cause: String)] = [
+      (10, "for: 30s, \(loss): 30%", "the retransmission of lost packets"),
+      (10, "kind: slowDisk, target: eu-central-1, extra: 300ms", "the slowed-down disk"),
+      (1, "for: 30s, \(loss): 5%", "the hub's worker pool"),
+    ]
+    for (workers, fault, cause) in cases {
+      let text = """
+        duration: 70s
+        regions: [eu-central-1, us-east-1, ap-southeast-2]
+        groups: [{ name: local, perRegion: 3 }]
+        federation: { strategy: hubPush, controllers: { workers: \(workers), calls: unlimited } }
+        load: [{ from: eu-central-1, operation: put, arrivals: { poisson: 8/s } }]
+        faults: [{ at: 20s, \(fault) }]
+        """
+      for seed: UInt64 in 2...3 {
+        let report = try PrintedReport.of(text, seed: seed)
+        let lag = report.findings.first { $0.hasPrefix("The replication lag reaches") }
+        XCTAssertEqual(lag?.contains(cause), true, report.answer)
+        XCTAssertEqual(report.findings.joined().contains("worker pool"), workers == 1, fault)
+        if workers == 1 { XCTAssertEqual(lag?.contains("in every receiving region"), true) }
+      }
+    }
+  }
+
+  func testAReportSaysThatEtcdStandsInForTheServersOfConsul() throws {
+    let rest = "load: [{ from: a, resource: ConfigMap, arrivals: { fixed: 1/s } }]"
+    for (preset, standsIn) in [("consul-wan", true), ("karmada-push", false)] {
+      let text = scenario("preset: \(preset)", seconds: 5, rest)
+      let note = try simulate(yaml: text).system?.preset
+      XCTAssertEqual(note?.contains("etcd stands in"), standsIn, preset)
+    }
+  }
+
   func testAConflictOfPortsIsNamedAndDoesNotExistInCilium() throws {
     let rest = """
       services: [{ name: shop, endpoints: { a: 2, b: 2 }, ports: { a: 80, b: 8080 } }]

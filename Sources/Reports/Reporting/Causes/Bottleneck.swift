@@ -48,11 +48,9 @@ struct Bottleneck {
     return waits.sorted { $0.key < $1.key }.compactMap { labels, samples in
       // A slowed-down disk delays nothing unless the clients' cluster writes to it.
       if labels[.kind] == QueueKind.slowDisk.rawValue {
-        let region = labels[.from] ?? ""
-        let longestFsync = outcome.histogram(.walFsync, filter: Labels(.region, region)).max
-        if longestFsync < samples.min || scope.memberRegions?.contains(region) == false {
-          return nil
-        }
+        let disks = scope.servingClusters.map { $0.adding(.region, labels[.from] ?? "") }
+        let fsyncs = disks.map { outcome.histogram(.walFsync, filter: $0).max }
+        if fsyncs.allSatisfy({ $0 < samples.min }) { return nil }
       }
       let ends = [labels[.from], labels[.to]].map { outcome.withoutProvider($0 ?? "") }
       return labels[.kind].flatMap(QueueKind.init).map { ($0, ends.distinct, samples) }

@@ -9,8 +9,8 @@ struct CauseScope {
   var cluster: String?
   /// The regions through which their requests pass; nil for all.
   var regions: [String]?
-  /// The regions of the members that serve their requests; nil for all.
-  var memberRegions: [String]?
+  /// A filter for each cluster that serves their requests, or one that matches all clusters.
+  var servingClusters: [Labels] = [.none]
 
   static let wholeRun: CauseScope = CauseScope()
 
@@ -63,8 +63,8 @@ extension CauseScope {
     let hub = outcome.hasData(.nodesTotal) ? nil : outcome.settings[.hub]
     let used = outcome.clusters.filter { [cluster, hub].contains($0.name) }
     let homes = used.flatMap(\.members).compactMap(outcome.regionIndex(ofMember:))
-    memberRegions = homes.map { outcome.regions[$0] }
-    regions = [region] + (memberRegions ?? [])
+    servingClusters = used.map { Labels(.cluster, $0.name) }
+    regions = [region] + homes.map { outcome.regions[$0] }
   }
 }
 

@@ -59,6 +59,7 @@ extension LagCause {
     case .hubStart: named("a restarted hub that is filling its caches", nil)
     case .silentMember:
       named("an agent waiting for an etcd member that does not answer", .requestTimeout)
+    case .slowDisk: .slowDisk
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)

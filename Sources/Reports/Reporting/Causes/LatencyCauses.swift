@@ -94,8 +94,14 @@ struct LatencyCauses {
   /// Returns the components of the requests to the figure's cluster, by region.
   private func splits(_ operation: Attribution.Operation, _ phase: RunPhase) -> [WhySplit] {
     WhySplit.all(of: outcome, operation, phase).filter {
-      $0.cluster == figure.filter[.cluster] ?? $0.cluster
+      $0.cluster == figure.filter[.cluster] ?? $0.cluster && !isStuck($0)
     }
+  }
+
+  /// Returns whether the API servers of `split` wait for etcd so much longer than the median call
+  /// takes that other API servers must have answered it.
+  private func isStuck(_ split: WhySplit) -> Bool {
+    isKubernetes && figure.statistic == .p50 && split.meanTotal / 10 > figure.value ?? .max
   }
 
   /// Returns the etcd requests of the API servers nearest to the figure's region, with the round

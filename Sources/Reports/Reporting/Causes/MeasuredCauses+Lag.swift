@@ -17,8 +17,9 @@ extension MeasuredCauses {
       return Breakdown.Part(cause.text, cause, share)
     }
     let words = PeriodWords(outcome)
-    let subject =
-      "replication lag" + (words.isOneOfSeveral ? " " + words[figure.phase ?? .fault] : "")
+    let period = row.measured?.period ?? (words.isOneOfSeveral ? figure.phase ?? .fault : nil)
+    var subject = "replication lag"
+    if outcome.isDisturbed, let period { subject += " " + words[period] }
     guard var found = Breakdown(row, subject, unit: .partsPerMillion, parts) else {
       return nil
     }

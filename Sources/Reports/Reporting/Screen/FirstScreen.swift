@@ -131,7 +131,7 @@ package struct FirstScreen {
       ? ", --advise" : ""
     let more = isShortened ? "taller window, --chart answer" : "--chart latency,answer,why"
     // The scenario's warnings are printed before the run, so they have scrolled away.
-    let codes = report.shown.flatMap(\.warnings).map(\.code).filter { !$0.isEmpty }.distinct
+    let codes = Set(report.shown.flatMap(\.warnings).map(\.code)).subtracting([""]).sorted()
     let warnings = isShortened && !codes.isEmpty ? " Scenario warnings: \(codes.listed)." : ""
     return frame.wrapped(
       "\(counted(count, "seed")).\(expectations)\(warnings) More: \(more)\(advice).", .faint)

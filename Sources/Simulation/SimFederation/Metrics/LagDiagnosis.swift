@@ -144,14 +144,23 @@ struct LagDiagnosis: Sendable {
     return switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
-    case .workers where transport.silentUntil.keys.contains(where: { isSilent($0, transport) }):
-      .silentMember
-    // Further workers would wait for the same slow commits.
-    case .workers: hasSlowDisk(setup.center, engine) ? nil : .workers
+    case .workers: causeOfBusyWorkers(transport, engine)
     case .listing: .hubStart
     case .retryBackoff: .retryBackoff
     default: nil
     }
+  }
+
+  /// Returns the fault that holds the hub's workers, or else that there are too few of them.
+  private func causeOfBusyWorkers(_ transport: FederationTransport, _ engine: Engine) -> LagCause {
+    if transport.silentUntil.keys.contains(where: { isSilent($0, transport) }) {
+      return .silentMember
+    }
+    if hasSlowDisk(setup.center, engine) { return .slowDisk }
+    let waitsForPackets = transport.agents[setup.center].mostlyAwaitsCalls { member in
+      isRetransmitting(between: setup.center, and: member, engine)
+    }
+    return waitsForPackets ? .retransmission : .workers
   }
 
   /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
