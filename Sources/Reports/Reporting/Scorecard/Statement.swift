@@ -276,7 +276,8 @@ package struct Statement {
     }
     let share = (covered + [outage]).compactMap(\.share).max()
     scope.share = share.map(PlainNumber.share)
-    scope.isMajority = share ?? 0 > 500_000
+    // A share that is printed as 50% is no majority to the reader.
+    scope.isMajority = share ?? 0 >= 505_000
     scope.place = users + place
     return clause(.callDowntime, outage.downtime, scope)
   }
