@@ -98,10 +98,11 @@ struct LatencyCauses {
     }
   }
 
-  /// Returns whether the API servers of `split` wait for etcd so much longer than the median call
-  /// takes that other API servers must have answered it.
+  /// Returns whether the API servers of `split` wait for a connection to etcd so much longer than
+  /// the median call takes that other API servers must have answered it.
   private func isStuck(_ split: WhySplit) -> Bool {
-    isKubernetes && figure.statistic == .p50 && split.meanTotal / 10 > figure.value ?? .max
+    guard isKubernetes, figure.statistic == .p50, let median = figure.value else { return false }
+    return LatencyFactor.clientWait.time(in: split.mean) / 10 > median
   }
 
   /// Returns the etcd requests of the API servers nearest to the figure's region, with the round
