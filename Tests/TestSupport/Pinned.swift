@@ -8,7 +8,7 @@ public enum Pinned {
   }
 
   /// The trace format of the latest release. Its digests must never change.
-  public static let releasedTraceFormat: Int = 9
+  public static let releasedTraceFormat: Int = 10
 
   /// Replaces the file at `path`, which is relative to the repository's root, if `text` differs.
   public static func write(_ text: String, to path: String) throws {

@@ -14,7 +14,7 @@ final class EarlierReleaseTests: XCTestCase {
 
   private func releases() throws -> [URL] {
     let names = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 8)
+    XCTAssertGreaterThanOrEqual(names.count, 9)
     return names.map { Self.folder.appending(path: $0) }
   }
 
@@ -47,7 +47,7 @@ final class EarlierReleaseTests: XCTestCase {
       return !LongRun.isSample || !plansKubernetes || !flags.isSubset(of: triedFlags)
     }
     let names = try FileManager.default.contentsOfDirectory(atPath: external.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 7)
+    XCTAssertGreaterThanOrEqual(names.count, 8)
     for name in names { try run(external.appending(path: name), only: isNeeded) { _ in } }
   }
 
