@@ -77,6 +77,36 @@ final class StalenessLedgerTests: XCTestCase {
     XCTAssertTrue(isOlder(3, at: there), "it was deleted")
   }
 
+  func testAnAbsenceBehindARelayIncludesTheVersionsThatTheRelaySkipped() {
+    let (relay, prompt, slow) = (ReplicaID(1), ReplicaID(2), ReplicaID(3))
+    var ledger = StalenessLedger(replicaCount: 4)
+    func serve(_ sighting: Sighting, at replica: ReplicaID) -> Int {
+      var samples: [LagSample] = []
+      ledger.served(key, sighting, at: replica, now: seconds(2), into: &samples)
+      return samples.count
+    }
+    let identities: [UInt64?] = [1, nil, 2, nil, 3, nil]
+    for (index, identity) in identities.enumerated() {
+      let revision = Revision(Int64(index) + 1)
+      ledger.committed(key, identity: identity, revision: revision, from: here, at: seconds(1))
+    }
+    // The relay copies the first version and deletes it, at its own revision 20.
+    XCTAssertEqual(serve(.value(1), at: relay), 1)
+    XCTAssertEqual(
+      ledger.relayAbsence(of: key, asOf: Revision(2), by: relay, removedAt: Revision(20)), [])
+    XCTAssertEqual(serve(.absent(asOf: Revision(2)), at: relay), 1)
+    XCTAssertEqual(
+      serve(ledger.relayedAbsence(of: key, at: prompt, asOf: Revision(19)), at: prompt), 0)
+    XCTAssertEqual(
+      serve(ledger.relayedAbsence(of: key, at: prompt, asOf: Revision(20)), at: prompt), 2)
+    // It skips the next two versions, so its store does not change.
+    XCTAssertEqual(
+      ledger.relayAbsence(of: key, asOf: Revision(4), by: relay, removedAt: nil), [prompt])
+    XCTAssertEqual(serve(.absent(asOf: Revision(4)), at: relay), 2)
+    // The last two versions have not reached the relay.
+    XCTAssertEqual(serve(ledger.relayedAbsence(of: key, at: slow, asOf: Revision(20)), at: slow), 4)
+  }
+
   func testAbsenceAndConvergenceFollowWhatIsReflected() {
     // An absence is the newest deletion that the replica can know of, and where nobody says what it
     // knows, the first that it can be: what is shown next may be older than the newest.

@@ -62,9 +62,8 @@ final class WorldStalenessTests: XCTestCase {
       guard case .compareAndSwap(let key, _, let value) = mutation,
         case .listed(let revision) = MirrorCursor(value)
       else { return }
-      let source = ReplicaID(Int(key.index))
-      ledger.reflected(source, through: revision, at: replica, now: world.now, into: &samples)
       for key in world.catalogue.keys(ownedBy: ClusterID(Int(key.index))) {
+        ledger.served(key, .source(revision), at: replica, now: world.now, into: &samples)
         naive.served(key, .source(revision), at: replica, now: world.now)
       }
     }

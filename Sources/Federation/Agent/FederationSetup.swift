@@ -39,6 +39,12 @@ public struct FederationSetup: Equatable, Sendable {
   /// The hub, which owns all objects; nil if the strategy has no hub.
   public var authority: ClusterID? { strategy.hasHub ? center : nil }
 
+  /// Returns whether copies of the objects of `owner` stay after those have been deleted. A hub's
+  /// deletion policy does not apply to the exports of its member clusters.
+  package func keepsOrphans(of owner: ClusterID?) -> Bool {
+    placement?.deletion == .orphan && owner == center
+  }
+
   /// Whether a copy never reverts to an older version or reappears after its deletion. False if
   /// mirrors are configured with flaws, or drop a change after too many retries.
   public var keepsOrder: Bool {
@@ -112,10 +118,16 @@ public struct FederationSetup: Equatable, Sendable {
     return (0..<clusterCount).map { ClusterID($0) }.filter { $0 != cluster }
   }
 
-  /// Returns whether `object` can be replicated beyond its owner. With a broker, that requires the
-  /// object to be shared with the broker.
+  /// The cluster through which the others get each other's objects: the broker, or a hub that
+  /// relays exports. It is nil if they get them directly.
+  package var relay: ClusterID? {
+    strategy.topology == .broker || strategy.hasHub && relaysServices ? center : nil
+  }
+
+  /// Returns whether `object` can be replicated beyond its owner. With a relay, that requires the
+  /// object to be shared with the relay.
   public func reachesOthers(_ object: KeyID, _ catalogue: ObjectCatalogue) -> Bool {
-    strategy.topology != .broker || catalogue.isShared(object, with: center)
+    relay.map { catalogue.isShared(object, with: $0) } ?? true
   }
 
   /// Returns the cluster that `cluster` watches to get copies of the objects of `owner`; nil if

@@ -124,6 +124,13 @@ public struct ServiceDirectory: Sendable {
   /// The keys of the EndpointSlices of all services.
   package var sliceKeys: [KeyID] { entries.flatMap(\.backings).flatMap(\.slices) }
 
+  /// The keys of all objects with which any cluster exports a service.
+  package var exportedKeys: [KeyID] {
+    entries.indices.map { ServiceID($0) }.flatMap { service in
+      clusters(of: service).flatMap { keys(of: service, in: $0) }
+    }
+  }
+
   /// Clusters that may back `service`, ascending.
   public func clusters(of service: ServiceID) -> [ClusterID] {
     entries[Int(service.index)].backings.map(\.cluster)

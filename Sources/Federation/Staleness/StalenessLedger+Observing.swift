@@ -72,20 +72,6 @@ extension StalenessLedger {
     return entry != Self.none
   }
 
-  /// `replica` shows everything of `source` as the source had it at `revision`, keys that came and
-  /// went unseen included: after a listing, which never tells of those. O(keys that someone lacks
-  /// a version of).
-  public mutating func reflected(
-    _ source: ReplicaID, through revision: Revision, at replica: ReplicaID, now: SimTime,
-    into samples: inout [LagSample], except isExcluded: (KeyID) -> Bool = { _ in false }
-  ) {
-    for key in Array(active) where !isExcluded(key) {
-      let first = row(of: key, replica)
-      guard first != Self.none, entries[Int(first)].source == source else { continue }
-      served(key, .source(revision), at: replica, now: now, into: &samples)
-    }
-  }
-
   /// Returns the staleness of a read that found `sighting` of `key` at `replica`. It may find less
   /// than the replica was said to show, at a member that lags behind; then, of versions that
   /// everybody has shown, nothing is known any more, and the age is at least the one returned.
@@ -132,7 +118,7 @@ extension StalenessLedger {
   }
 
   /// The entry from `first` on that `sighting` is: of several, the last.
-  private func find(_ sighting: Sighting, from first: Int32) -> Int32? {
+  func find(_ sighting: Sighting, from first: Int32) -> Int32? {
     var entry = first
     var found: Int32?
     while entry != Self.none {

@@ -101,6 +101,8 @@ public struct StalenessLedger: Sendable {
     var source: ReplicaID
     /// When a hub moved the object to another cluster, if this version had been delivered before.
     var movedAt: SimTime?
+    /// For a deletion that a relay has shown, the relay's revision since which it has no copy.
+    var relayedAt: Revision?
 
     /// The instant from which replication lag counts.
     var dueAt: SimTime { movedAt ?? acknowledgedAt }
@@ -189,8 +191,10 @@ public struct StalenessLedger: Sendable {
     }
   }
 
-  /// Keys of which somebody lacks a version, ascending. O(n log n) of them.
-  public var lackedObjects: [KeyID] { active.ordered { $0.index < $1.index } }
+  /// Returns the keys of which `replica` lacks a version. O(keys that any replica lacks).
+  public func keysLacked(by replica: ReplicaID) -> [KeyID] {
+    active.filter { !hasNewest($0, at: replica) }
+  }
 
   /// Whether everybody who is to show `key` shows its newest version.
   public func isEverywhere(_ key: KeyID) -> Bool {

@@ -1,3 +1,4 @@
+import FedsimKeyValue
 import FedsimSimKernel
 
 /// Objects that all clusters write, each at itself, and what becomes of their updates: a cluster
@@ -33,6 +34,8 @@ public struct SharedObjects: Sendable {
   private struct Letter: Sendable {
     var identity: UInt64
     var writer: ClusterID
+    /// The key that carries it. A cluster has one for each region whose clients it serves.
+    var key: KeyID?
     var state: KeyState
     /// The writes that `state` includes.
     var context: VersionVector
@@ -106,7 +109,7 @@ public struct SharedObjects: Sendable {
 
   /// A client of `cluster` changes what shows there, or creates it anew; `identity` names that.
   public mutating func update(
-    _ number: Int, at cluster: ClusterID, identity: UInt64, now: SimTime
+    _ number: Int, at cluster: ClusterID, identity: UInt64, key: KeyID? = nil, now: SimTime
   ) {
     while objects.count <= number { objects.append(nil) }
     var object = objects[number] ?? born()
@@ -125,7 +128,7 @@ public struct SharedObjects: Sendable {
     let others = ClusterSet(offsets.indices.filter { $0 != i }.map { ClusterID($0) })
     object.letters.append(
       Letter(
-        identity: identity, writer: cluster, state: object.states[i],
+        identity: identity, writer: cluster, key: key, state: object.states[i],
         context: object.states[i].context, readers: others, unserved: others))
     objects[number] = object
   }
@@ -166,8 +169,9 @@ public struct SharedObjects: Sendable {
         $0.identity == identity && $0.writer == writer
       })
     else { return nil }
-    // It includes the earlier updates of its writer.
-    for i in 0...place where object.letters[i].writer == writer {
+    // It replaces the earlier updates of its key. Those of another key arrive by themselves.
+    let key = object.letters[place].key
+    for i in 0...place where object.letters[i].writer == writer && object.letters[i].key == key {
       guard object.letters[i].readers.contains(reader) else { continue }
       object.letters[i].readers.remove(reader)
       if object.letters[i].unserved.contains(reader) {

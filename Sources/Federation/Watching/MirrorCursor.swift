@@ -10,8 +10,8 @@ public enum MirrorCursor: Equatable, Sendable {
   /// before. Nothing may be shown that is older, and only another listing can finish this.
   case listing(Revision)
   /// A listing was finished: the copies are the origin's objects exactly as of its `revision`. What
-  /// came and went since the last cursor was never copied, so observers must be told at once that
-  /// all up to here is reflected (`StalenessLedger.reflected`).
+  /// came and went since the last cursor was never copied, so observers must count every
+  /// deletion up to here as delivered.
   case listed(Revision)
   /// The copies are the origin's objects as of its `revision`.
   case watching(Revision)

@@ -97,7 +97,7 @@ extension PeerMirror {
     }
     // The cursor never moves backward.
     return PendingCommit(
-      copies: copies(of: events, context.store), cursor: .watching(max(through, cursor.floor)),
+      copies: copies(of: events, context), cursor: .watching(max(through, cursor.floor)),
       asOf: seen)
   }
 
@@ -110,7 +110,7 @@ extension PeerMirror {
         .observe(.torn(revision: frame.through, operations: frame.events.count), of: origin))
     }
     let end = min(start + room, frame.events.count)
-    let copies = copies(of: frame.events[start..<end], context.store)
+    let copies = copies(of: frame.events[start..<end], context)
     let isLast = end == frame.events.count
     inbox.takenOfFirst = end
     tornUntil = frame.through
@@ -126,21 +126,22 @@ extension PeerMirror {
   /// The last change of each key, in the order of these; etcd refuses a key twice in one
   /// transaction.
   private func copies(
-    of events: some BidirectionalCollection<WatchEvent>, _ local: Store
+    of events: some BidirectionalCollection<WatchEvent>, _ context: AgentContext
   ) -> [Mutation] {
     var seen: Set<KeyID> = []
     var result: [Mutation] = []
     for event in events.reversed() where seen.insert(event.key).inserted {
-      if event.value == nil, isOrphan(event.key, local) { continue }
+      if event.value == nil, isOrphan(event.key, context.store, context.catalogue) { continue }
       result.append(event.value.map { .put(event.key, $0) } ?? .delete(event.key))
     }
     result.reverse()
     return result
   }
 
-  /// Whether a copy stays though nobody orders it any more.
-  func isOrphan(_ key: KeyID, _ local: Store) -> Bool {
-    settings.keepsOrphans && local.record(of: key)?.value.isRemoval == false
+  /// Returns whether a copy stays although its Work is gone. A relayed export never does.
+  func isOrphan(_ key: KeyID, _ local: Store, _ catalogue: ObjectCatalogue) -> Bool {
+    settings.keepsOrphans && catalogue.owner(of: key) == origin
+      && local.record(of: key)?.value.isRemoval == false
   }
 
   mutating func commitSucceeded(

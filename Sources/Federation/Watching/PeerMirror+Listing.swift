@@ -57,7 +57,7 @@ extension PeerMirror {
     if settings.habits.contains(.keepsUnlisted) { return [] }
     var copies: [KeyID] = []
     view.forEachCopy(catalogue) { key in
-      if local.record(of: key) != nil, !isOrphan(key, local) { copies.append(key) }
+      if local.record(of: key) != nil, !isOrphan(key, local, catalogue) { copies.append(key) }
     }
     return copies
   }

@@ -58,11 +58,12 @@ extension Engine {
 }
 
 extension IndexedTable<MemberIndex, MemberRuntime> {
-  /// Returns the cluster of the member that is closest to the clients in `region`.
+  /// Returns the cluster of the initial member that is closest to the clients in `region`.
   public func nearestCluster(to region: Int, in plan: Plan) -> ClusterID {
     let client = Station(region: region, zone: 0, key: 0)
     func delay(_ runtime: MemberRuntime) -> Int64 { plan.delay(from: client, to: runtime.station) }
-    return self.min { delay($0) < delay($1) }?.cluster ?? ClusterID(0)
+    let initial = lazy.filter { !plan.groups[$0.cluster].members[$0.position].joinsLater }
+    return initial.min { delay($0) < delay($1) }?.cluster ?? ClusterID(0)
   }
 }
 

@@ -89,7 +89,7 @@ extension FederationState {
       guard owner == change.cluster else {
         return handleUpdate(identity, of: object, from: owner, change, &engine)
       }
-      shared?.update(object, at: owner, identity: identity, now: engine.now)
+      shared?.update(object, at: owner, identity: identity, key: change.key, now: engine.now)
     }
     guard owner == change.cluster else { return handleCopyChange(change, from: owner, &engine) }
     if engine.keys.catalogue.isSecret(change.key) { engine.markExercised(.isolation) }
@@ -125,11 +125,9 @@ extension FederationState {
       guard endpoints ?? 0 > 0 else { continue }
       recordFailoverStage(.published, of: target.service, in: owner, by: cluster.number, &engine)
     }
-    guard version == nil, let hub = setup.authority,
-      !transport.store(of: hub, engine).hasWork(on: object, for: cluster, engine.keys.catalogue)
-    else { return }
-    replication.stopExpectingCopy(object, in: cluster, engine)
-    guard change.replacesLiveValue(in: engine.members[change.member].store),
+    guard version == nil,
+      replication.stopExpectingCopyIfUnassigned(object, in: cluster, transport, engine),
+      change.replacesLiveValue(in: engine.members[change.member].store),
       let run = failover.recordRemoval(of: object, from: cluster, transport, engine)
     else { return }
     checker.checkFencing(run, engine)
@@ -143,7 +141,7 @@ extension FederationState {
     switch role {
     case .object:
       guard Int(object.index) < engine.groups.count, change.identity != nil else { return }
-      replication.recordCursor(change, of: subject, engine)
+      replication.recordCursor(change, of: subject, transport, engine)
       checker.checkCursor(change, of: subject, transport, engine)
     case .work(let member):
       handleWorkChange(change, on: object, for: member, &engine)

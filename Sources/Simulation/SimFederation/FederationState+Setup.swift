@@ -50,7 +50,7 @@ extension FederationState {
       || federation.tracksReadiness && plan.steps.contains { $0.isRollout && $0.route == .direct }
     let hasWatchers = plan.loads.flatMap(\.mix).contains { $0.operation == .watch }
     replication = ReplicationMonitor(
-      setup, engine.keys, slices: discovery.directory.sliceKeys, hasWatchers: hasWatchers)
+      setup, engine.keys, discovery.directory, hasWatchers: hasWatchers)
     changes = ChangeCounter(setup)
     failover = FailoverMonitor(hub: setup.center)
     drift = hasManualEdits ? DriftMonitor() : nil

@@ -139,7 +139,6 @@ public struct FederationState: Sendable {
 
   /// Runs the final checks, and records everything that is still unfinished at `end`.
   public mutating func finish(at end: SimTime, _ engine: Engine) {
-    replication.markUnrelayedDeletionsDelivered(transport, engine)
     for run in failover.finish(at: end, transport, replication.ledger, engine) {
       checker.checkFencing(run, engine)
     }

@@ -41,10 +41,8 @@ extension FederationChecker {
     engine.markExercised(.spared)
     if isDeletionFromOutdatedHubState(change, transport, engine) { return }
     let exists = ledger.isThere(object)
-    guard
-      exists
-        ? ledger.hasNewest(object, at: replica) : setup.placement?.deletion == .orphan
-    else { return }
+    let isOrphan = setup.keepsOrphans(of: engine.keys.catalogue.owner(of: object))
+    guard exists ? ledger.hasNewest(object, at: replica) : isOrphan else { return }
     engine.reportViolation(
       .spared,
       "\(engine.name(of: change.cluster)) deleted its copy of \(name(of: object, engine)), "
@@ -112,7 +110,7 @@ extension FederationChecker {
     let copy = engine.members[member].store.liveIdentity(of: object)
     let expected = origin.record(of: key, asOf: revision)?.value.liveIdentity
     // An orphaned copy outlives its object.
-    if expected == nil, setup.placement?.deletion == .orphan { return }
+    if expected == nil, setup.keepsOrphans(of: source) { return }
     engine.markExercised(.reflected)
     guard copy != expected, case .events(let later, _) = origin.events(after: revision),
       !later.contains(where: { $0.key == key && $0.value?.liveIdentity == copy })

@@ -31,15 +31,18 @@ public struct ReplicationMonitor: Sendable {
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
-  init(_ setup: FederationSetup, _ keys: KeySpace, slices: [KeyID], hasWatchers: Bool) {
+  init(_ setup: FederationSetup, _ keys: KeySpace, _ directory: ServiceDirectory, hasWatchers: Bool)
+  {
     self.hasWatchers = hasWatchers
-    self.slices = Set(slices)
+    slices = Set(directory.sliceKeys)
     let catalogue = keys.catalogue
     self.setup = setup
     ledger = StalenessLedger(
       replicaCount: setup.clusterCount, isPlaced: setup.authority != nil || catalogue.hasSecrets)
-    guard setup.authority == nil, catalogue.hasSecrets else { return }
-    for key in Array(keys.loadKeys) + keys.namedKeys where setup.reachesOthers(key, catalogue) {
+    guard setup.authority != nil || catalogue.hasSecrets else { return }
+    // A hub places its own objects during the run. All others go wherever they are shared.
+    for key in Array(keys.loadKeys) + keys.namedKeys + directory.exportedKeys
+    where catalogue.owner(of: key) != setup.authority && setup.reachesOthers(key, catalogue) {
       for cluster in (0..<setup.clusterCount).map({ ClusterID($0) })
       where catalogue.isShared(key, with: cluster) {
         ledger.place(key, at: ReplicaID(cluster))
@@ -73,7 +76,7 @@ public struct ReplicationMonitor: Sendable {
       object, identity: change.identity, revision: change.revision, from: ReplicaID(owner),
       at: engine.now, awaitsPlacement: awaitsPlacement)
     // Orphaned copies outlive their object, so no cluster is expected to show the deletion.
-    guard change.identity == nil, setup.placement?.deletion == .orphan else { return }
+    guard change.identity == nil, setup.keepsOrphans(of: owner) else { return }
     for cluster in engine.groups.indices { stopExpectingCopy(object, in: cluster, engine) }
   }
 
@@ -81,14 +84,52 @@ public struct ReplicationMonitor: Sendable {
   mutating func recordCopy(
     _ change: AppliedChange, version: UInt64?, from owner: ClusterID, _ engine: Engine
   ) {
-    let sighting =
-      version.map(Sighting.value)
-      ?? sightingOfMissingCopy(
-        from: owner, in: engine.members[change.member].store, of: change.cluster,
-        engine.keys.catalogue)
+    guard let version else {
+      let hadCopy = change.replacesLiveValue(in: engine.members[change.member].store)
+      return recordAbsence(of: change.key, from: owner, after: change, hadCopy: hadCopy, engine)
+    }
     ledger.served(
-      change.key, sighting, at: ReplicaID(change.cluster), now: engine.now, into: &samples)
+      change.key, .value(version), at: ReplicaID(change.cluster), now: engine.now, into: &samples)
     emitBufferedLagSamples(in: change.cluster, after: change, engine)
+  }
+
+  /// Records that a cluster has no copy of `key` after `change`. That delivers the newest deletion
+  /// that the cluster reflects, and all versions before it.
+  private mutating func recordAbsence(
+    of key: KeyID, from owner: ClusterID, after change: AppliedChange, hadCopy: Bool,
+    _ engine: Engine
+  ) {
+    let (cluster, store) = (change.cluster, engine.members[change.member].store)
+    let absence = deliveredAbsence(
+      of: key, from: owner, in: store, of: cluster, engine.keys.catalogue)
+    var followers: [ReplicaID] = []
+    if cluster == setup.relay, case .absent(let revision?) = absence {
+      followers = ledger.relayAbsence(
+        of: key, asOf: revision, by: ReplicaID(cluster), removedAt: hadCopy ? change.revision : nil)
+    }
+    ledger.served(key, absence, at: ReplicaID(cluster), now: engine.now, into: &samples)
+    emitBufferedLagSamples(in: cluster, after: change, engine)
+    for follower in followers {
+      ledger.served(key, absence, at: follower, now: engine.now, into: &samples)
+      emitBufferedLagSamples(in: ClusterID(Int(follower.index)), after: nil, engine)
+    }
+  }
+
+  /// Returns the absence of `key` that replication has written to `store`. It is dated by the
+  /// tombstone of gossip, or by the cursor of the mirror that copies the object.
+  private func deliveredAbsence(
+    of key: KeyID, from owner: ClusterID, in store: Store, of cluster: ClusterID,
+    _ catalogue: ObjectCatalogue
+  ) -> Sighting {
+    if setup.strategy.carrier == .gossip {
+      let stamp = store.record(of: catalogue.key(.stamp, of: key))?.value.identity
+      return .absent(asOf: stamp.map { Revision(Int64(bitPattern: $0)) })
+    }
+    guard let relay = setup.source(ofCopiesFrom: owner, at: cluster), relay != owner else {
+      return sightingOfMissingCopy(from: owner, in: store, of: cluster, catalogue)
+    }
+    let cursor = MirrorCursor(store.record(of: catalogue.cursorKey(of: relay)))
+    return ledger.relayedAbsence(of: key, at: ReplicaID(cluster), asOf: cursor.floor)
   }
 
   /// Records that the conflict rule of `cluster` has accepted the update `identity` of `key`, after
@@ -111,21 +152,21 @@ public struct ReplicationMonitor: Sendable {
     return .absent(asOf: MirrorCursor(store.record(of: catalogue.cursorKey(of: owner))).floor)
   }
 
-  /// Records a write to the cursor for `origin`. A finished list also delivers the deletion of
-  /// objects that the mirror never saw, unless the mirror keeps unlisted copies.
+  /// Records a write to the cursor for `origin`. A finished list also delivers the deletions of
+  /// objects of which the cluster has no copy.
   mutating func recordCursor(
-    _ change: AppliedChange, of origin: ClusterID, _ engine: Engine
+    _ change: AppliedChange, of origin: ClusterID, _ transport: FederationTransport,
+    _ engine: Engine
   ) {
-    guard case .listed(let revision) = MirrorCursor(change.value), setup.strategy.mirrorsPeers,
-      !setup.watches.habits.contains(.keepsUnlisted)
-    else { return }
-    // A conflict rule decides by itself when a cluster serves an update.
-    let hasConflictRule = engine.plan.federation?.conflicts != nil
-    ledger.reflected(
-      ReplicaID(origin), through: revision, at: ReplicaID(change.cluster), now: engine.now,
-      into: &samples
-    ) { hasConflictRule && engine.keys.sharedObjectNumber(of: $0) != nil }
-    emitBufferedLagSamples(in: change.cluster, after: change, engine)
+    guard case .listed = MirrorCursor(change.value) else { return }
+    let (cluster, store) = (change.cluster, engine.members[change.member].store)
+    for key in ledger.keysLacked(by: ReplicaID(cluster)) where store.liveIdentity(of: key) == nil {
+      guard let owner = engine.keys.catalogue.owner(of: key),
+        setup.source(ofCopiesFrom: owner, at: cluster) == origin
+      else { continue }
+      recordAbsence(of: key, from: owner, after: change, hadCopy: false, engine)
+      stopExpectingCopyIfUnassigned(key, in: cluster, transport, engine)
+    }
   }
 
   /// Expects `member` to have `object`, because the hub has created a Work for it.
@@ -146,6 +187,19 @@ public struct ReplicationMonitor: Sendable {
     _ object: KeyID, in cluster: ClusterID, _ engine: Engine
   ) {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
+  }
+
+  /// Stops expecting `cluster` to have an object of the hub, unless a Work assigns it there. Returns
+  /// whether it has done so.
+  @discardableResult mutating func stopExpectingCopyIfUnassigned(
+    _ object: KeyID, in cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let catalogue = engine.keys.catalogue
+    guard let hub = setup.authority, catalogue.owner(of: object) == hub,
+      !transport.store(of: hub, engine).hasWork(on: object, for: cluster, catalogue)
+    else { return false }
+    stopExpectingCopy(object, in: cluster, engine)
+    return true
   }
 
   private mutating func emitBufferedLagSamples(
@@ -185,21 +239,6 @@ public struct ReplicationMonitor: Sendable {
   }
 
   // MARK: The end of the run
-
-  /// Counts an object as delivered if it was deleted before a broker passed it on.
-  mutating func markUnrelayedDeletionsDelivered(
-    _ transport: FederationTransport, _ engine: Engine
-  ) {
-    guard setup.strategy.topology == .broker else { return }
-    var ignored: [LagSample] = []
-    for object in ledger.lackedObjects where !ledger.isThere(object) {
-      for cluster in engine.groups.indices
-      where transport.store(of: cluster, engine).record(of: object) == nil {
-        ledger.served(
-          object, .absent(asOf: nil), at: ReplicaID(cluster), now: engine.now, into: &ignored)
-      }
-    }
-  }
 
   /// Expects the objects that are still queued at the hub in the clusters that would get them, so
   /// that they count as missing there.
