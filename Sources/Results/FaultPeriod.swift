@@ -1,3 +1,5 @@
+import FedsimSimKernel
+
 /// The time in which a fault or a disruptive step is in force. Those that overlap share a period,
 /// and so do the repetitions of one.
 package struct FaultPeriod: Hashable, Sendable {
@@ -16,7 +18,13 @@ package struct FaultPeriod: Hashable, Sendable {
   /// Returns whether the periods have a fault or a step in common. That identifies a period in
   /// another seed or design, where its times can differ.
   package func corresponds(to other: FaultPeriod) -> Bool {
-    faults.contains(where: other.faults.contains) || steps.contains(where: other.steps.contains)
+    Self.intersect(faults, other.faults) || Self.intersect(steps, other.steps)
+  }
+
+  /// Returns whether two lists share an index. A repeated fault has one for each repetition.
+  private static func intersect(_ one: [Int], _ other: [Int]) -> Bool {
+    guard !one.isEmpty, !other.isEmpty else { return false }
+    return one[0] == other[0] || !Set(one).isDisjoint(with: other)
   }
 }
 
@@ -55,8 +63,16 @@ extension ExpectRule.Window {
 extension [ExpectRule.Window] {
   package var totalLength: Int64 { reduce(0) { $0 &+ $1.length } }
 
-  /// Returns the nanoseconds of these windows that lie in `other`.
+  /// Returns the nanoseconds of these windows that lie in `other`. They must ascend, and must not
+  /// overlap each other.
   package func overlap(with other: ExpectRule.Window) -> Int64 {
-    reduce(0) { $0 &+ $1.overlap(with: other) }
+    let later = self[partitionIndex { $0.to > other.from }...]
+    return later.prefix { $0.from < other.to }.reduce(0) { $0 &+ $1.overlap(with: other) }
+  }
+
+  /// Returns whether `time` lies in one of these windows, which must be as for `overlap(with:)`.
+  package func covers(_ time: Int64) -> Bool {
+    let index = partitionIndex { $0.to > time }
+    return index < count && self[index].contains(time)
   }
 }

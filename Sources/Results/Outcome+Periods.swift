@@ -1,3 +1,5 @@
+import FedsimSimKernel
+
 // Reports compute a fault's figures and causes from an outcome that has only that fault's period.
 extension Outcome {
   /// The periods of all seeds, in order of time. Those that overlap in any seed are joined. Results
@@ -50,12 +52,13 @@ extension SeedResult {
     .overloadOffered, .overloadAchieved, .overloadStart, .overloadDuration,
   ]
 
-  /// Returns the times from each start of `period` until the next start of any period.
+  /// Returns the times from each start of `period` until the next start of any period, ascending.
   package func reach(of period: FaultPeriod) -> [ExpectRule.Window] {
     let all = periods.map(\.period)
     let starts = all.flatMap(\.windows).map(\.from).sorted()
-    return all.filter(period.corresponds).flatMap(\.windows).map { window in
-      .init(from: window.from, to: starts.first { $0 > window.from } ?? endTime)
+    return all.filter(period.corresponds).flatMap(\.windows).sorted().map { window in
+      let next = starts.partitionIndex { $0 > window.from }
+      return .init(from: window.from, to: next < starts.count ? starts[next] : endTime)
     }
   }
 
@@ -70,7 +73,7 @@ extension SeedResult {
       phasedAttributions.filter { $0.phase == .normal } + own.flatMap(\.attributions)
     run.timeline = timeline.filter { event in
       let endsDisruption = event.kind == .faultEnded || event.kind == .stepEnded
-      return endsDisruption || reach.contains { $0.contains(event.time) }
+      return endsDisruption || reach.covers(event.time)
     }
 
     // The changes that are still missing at the end may all be those of other periods.

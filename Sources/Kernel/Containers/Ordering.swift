@@ -14,6 +14,19 @@ extension Sequence {
   @inlinable package func ordered() -> [Element] where Element: Comparable { ordered(by: <) }
 }
 
+extension Array {
+  /// Returns the index of the first element for which `isReached` holds, or else `endIndex`. It
+  /// must hold for all later elements too. O(log n).
+  @inlinable package func partitionIndex(where isReached: (Element) -> Bool) -> Int {
+    var (low, high) = (0, count)
+    while low < high {
+      let middle = (low + high) / 2
+      if isReached(self[middle]) { high = middle } else { low = middle + 1 }
+    }
+    return low
+  }
+}
+
 @usableFromInline @inline(never)
 func sortedIndexes(below count: Int, by precedes: (Int, Int) -> Bool) -> [Int] {
   (0..<count).sorted(by: precedes)

@@ -77,11 +77,9 @@ struct DisruptionDescription {
 
   /// The faults and steps that started in any run, in order of time.
   private var occurredEvents: [Outcome.FaultSummary] {
-    let faults = outcome.faults.enumerated().filter { number, _ in
-      outcome.runs.contains { run in
-        run.timeline.contains { $0.kind == .faultStarted && $0.fault == number }
-      }
-    }
+    let starts = outcome.runs.flatMap(\.timeline).filter { $0.kind == .faultStarted }
+    let started = Set(starts.map(\.fault))
+    let faults = outcome.faults.enumerated().filter { started.contains($0.offset) }
     // A timeline identifies steps by their text, which several steps can share.
     let steps = outcome.steps.enumerated().filter { number, step in
       let before = outcome.steps.prefix(number).count { $0.text == step.text }

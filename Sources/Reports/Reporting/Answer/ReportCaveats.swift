@@ -27,9 +27,10 @@ struct ReportCaveats {
     for period in outcome.periods {
       let faults = outcome.faults(in: period).filter { $0.start != nil }
       let names = faults.map(\.text).distinct
+      // Never iterated.
+      let repetitions = Dictionary(grouping: faults, by: \.text)
       for name in names where names.count + period.steps.count > 1 {
-        let repetitions = faults.filter { $0.text == name }
-        let time = repetitions.reduce(0) { total, fault in
+        let time = repetitions[name, default: []].reduce(0) { total, fault in
           total &+ min(fault.end ?? period.end, period.end) &- (fault.start ?? period.start)
         }
         // The effect of an instant fault can last for the whole period.

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// The period and the place of a harm. Only what was measured there can be its cause.
 struct CauseScope {
@@ -71,7 +72,8 @@ extension CauseScope {
 extension SeedResult {
   /// Returns the phase of the run at `time`.
   func phase(at time: Int64) -> RunPhase {
-    guard let latest = disturbances.last(where: { $0.from <= time }) else { return .normal }
-    return time <= latest.to ? .fault : .after
+    let begun = disturbances.partitionIndex { time < $0.from }
+    guard begun > 0 else { return .normal }
+    return time <= disturbances[begun - 1].to ? .fault : .after
   }
 }

@@ -63,10 +63,10 @@ extension MeasuredCauses {
   func opening(of figure: ScoreFigure) -> String {
     guard card.periods.count > 1, let period = figure.period else { return "" }
     let own = outcome.runs[figure.worstRun].periods.filter { $0.period.corresponds(to: period) }
-    let outages = own.flatMap(\.downtimes).flatMap(\.periods)
+    let outages = Set(own.flatMap(\.downtimes).flatMap(\.periods))
     guard figure.outages.allSatisfy(outages.contains) else { return "" }
     let beginsLater = figure.outages.first.map {
-      own.flatMap(\.period.windows).overlap(with: $0) == 0
+      own.flatMap(\.period.windows).sorted().overlap(with: $0) == 0
     }
     return PeriodWords(outcome, period)[beginsLater == true ? .after : .fault] + ", "
   }

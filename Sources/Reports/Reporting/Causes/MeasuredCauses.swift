@@ -171,7 +171,7 @@ package struct MeasuredCauses {
     guard figure.metric == .podsStoppedFor, let start = run.number(.podOutageStart) else {
       return card.periods.count == 1 ? card.periods[0] : nil
     }
-    return card.periods.first { run.reach(of: $0).contains { $0.contains(start) } }
+    return card.periods.first { run.reach(of: $0).covers(start) }
   }
 
   private func classify(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {

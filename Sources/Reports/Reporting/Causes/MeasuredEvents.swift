@@ -86,10 +86,9 @@ struct MeasuredEvents {
     guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
       return nil
     }
-    let inForce = run.timeline.filter {
-      $0.kind == .faultStarted && outcome.faults.indices.contains($0.fault)
-        && run.endTime(of: $0) ?? .max >= run.endTime
-    }.map { outcome.withoutProvider(outcome.faults[$0.fault].clause) }.filter { !$0.isEmpty }
+    let inForce = run.disruptions.filter { $0.end ?? .max >= run.endTime }
+      .compactMap { $0.fault(among: outcome.faults)?.clause }
+      .map(outcome.withoutProvider).filter { !$0.isEmpty }
     if !inForce.isEmpty {
       return Reason(
         "under a fault that has not ended (\(inForce.distinct.prefix(2).map(\.self).listed))")

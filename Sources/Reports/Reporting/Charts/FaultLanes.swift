@@ -14,11 +14,14 @@ struct FaultLanes {
   func lanes() -> [String] {
     let count = Self.maxLanes
     var lanes: [[Character?]] = []
-    var named: [String] = []
-    for start in run.timeline.filter(\.startsDisruption) {
-      let span = barText(for: start)
-      let name = named.contains(start.text) ? "" : start.text.singleWidth
-      named.append(start.text)
+    // The column after the last bar of each name. Never iterated.
+    var barEnds: [String: Int] = [:]
+    for disruption in run.disruptions {
+      let (span, text) = (barText(for: disruption), disruption.start.text)
+      let name = barEnds[text] == nil ? text.singleWidth : ""
+      // Repetitions that the axis cannot tell apart share a mark, instead of filling more lanes.
+      if span.text.count <= 2, span.first < barEnds[text] ?? 0 { continue }
+      barEnds[text] = span.first + span.text.count
       let bare = (first: span.first, text: Array(span.text))
       let forms = labelPlacements(of: span, name)
       func insertIfFree(_ form: (first: Int, text: [Character]), in lane: Int) -> Bool {
@@ -45,8 +48,8 @@ struct FaultLanes {
 
   /// Returns the first column and the text of a bar: "[====]", "[===>" if it does not end, or "!"
   /// if it fits into one column.
-  private func barText(for start: TimelineEvent) -> (first: Int, text: String) {
-    let end = run.endTime(of: start)
+  private func barText(for disruption: Disruption) -> (first: Int, text: String) {
+    let (start, end) = (disruption.start, disruption.end)
     let (first, last) = (axis.column(start.time), axis.column(end ?? axis.duration))
     guard last > first else { return (first, "!") }
     return (first, "[" + String(repeating: "=", count: last - first - 1) + (end == nil ? ">" : "]"))
@@ -92,11 +95,11 @@ extension String {
 extension SeedResult {
   /// Returns the faults and steps for the lanes of a web page, on an axis of `length` nanoseconds.
   func disruptionIntervals(of length: Double) -> [ReplayView.Interval] {
-    timeline.filter(\.startsDisruption).map { start in
+    disruptions.map { disruption in
       ReplayView.Interval(
-        from: Double(start.time) / length,
-        to: endTime(of: start).map { Double($0) / length } ?? 1, label: start.text,
-        kind: start.kind == .faultStarted ? .fault : .step)
+        from: Double(disruption.start.time) / length,
+        to: disruption.end.map { Double($0) / length } ?? 1, label: disruption.start.text,
+        kind: disruption.isFault ? .fault : .step)
     }
   }
 }

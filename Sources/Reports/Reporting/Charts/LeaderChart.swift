@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 
 /// The Raft role of every member over time, with all scenarios on one time axis.
 struct LeaderChart {
@@ -61,9 +62,10 @@ struct LeaderChart {
       }
     }
     let own = run.timeline.filter { $0.cluster == cluster && $0.subject == member }
+    let restarts = own.filter { $0.kind == .restart }.map(\.time)
     for event in own where event.kind == .crash {
-      fillColumns(
-        event.time, own.first { $0.kind == .restart && $0.time >= event.time }?.time ?? end, " ")
+      let next = restarts.partitionIndex { $0 >= event.time }
+      fillColumns(event.time, next < restarts.count ? restarts[next] : end, " ")
       cells[axis.column(event.time)] = "X"
     }
     for event in own where event.kind == .restart { cells[axis.column(event.time)] = "R" }

@@ -65,11 +65,10 @@ extension StoryChart {
   static func timeUpToDate(before figure: ScoreFigure, in run: SeedResult) -> SeriesRecord? {
     guard figure.isUnrecovered, let age = figure.value else { return nil }
     let start = run.endTime &- age
-    let causes = run.timeline.filter { event in
-      guard event.startsDisruption, let end = run.endTime(of: event) else { return false }
-      return (end &- start).magnitude <= age / 100
+    let cause = run.disruptions.first { disruption in
+      disruption.end.map { ($0 &- start).magnitude <= age / 100 } ?? false
     }
-    let behind = ExpectRule.Window(from: causes.first?.time ?? start, to: .max)
+    let behind = ExpectRule.Window(from: cause?.start.time ?? start, to: .max)
     return run.fullShare(figure.region.map { Labels(.region, $0) } ?? .none)?
       .withoutSuccess(during: [behind])
   }

@@ -18,6 +18,7 @@ struct MemberHistory {
   let run: SeedResult
   let sites: [Site]
   let links: [MemberMap.Link]
+  private let recorded: [Disruption]
   /// The leaders of each cluster, by its name.
   private var leaders: [String: [LeaderInterval]] = [:]
   /// The crashes and restarts of each member, in order of time.
@@ -27,6 +28,7 @@ struct MemberHistory {
 
   init(_ outcome: Outcome, _ run: SeedResult) {
     (self.outcome, self.run, links) = (outcome, run, Self.links(outcome, run))
+    recorded = run.disruptions
     let members = outcome.clusters.flatMap { cluster in
       cluster.members.map { Member(cluster: cluster.name, name: $0) }
     }
@@ -96,19 +98,12 @@ struct MemberHistory {
 
   /// The faults and operator steps with their start and end in nanoseconds, in order of time.
   var disruptions: [(from: Int64, to: Int64, name: String, isFault: Bool)] {
-    run.timeline.enumerated().filter(\.element.startsDisruption).map { index, start in
-      let end = run.timeline[(index + 1)...].first { $0.ends(start) }
-      return (start.time, end?.time ?? outcome.duration, start.text, start.kind == .faultStarted)
-    }
+    recorded.map { ($0.start.time, $0.end ?? outcome.duration, $0.start.text, $0.isFault) }
   }
 
   /// Returns the indexes of the faults that are in effect at `time`.
   func activeFaults(at time: Int64) -> [Int] {
-    var active: [Int] = []
-    for event in run.timeline where event.time <= time && event.fault >= 0 {
-      active.removeAll { $0 == event.fault }
-      if event.kind == .faultStarted { active.append(event.fault) }
-    }
-    return active
+    recorded.filter { $0.isFault && $0.start.time <= time && time < $0.end ?? .max }
+      .map(\.start.fault)
   }
 }

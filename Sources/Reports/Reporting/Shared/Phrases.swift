@@ -53,6 +53,14 @@ extension Array where Element: Equatable {
   package var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }
 
+extension [String] {
+  /// The texts in their order, without repetitions. O(n), because each fault can have its own.
+  package var distinct: [String] {
+    var seen: Set<String> = []
+    return filter { seen.insert($0).inserted }
+  }
+}
+
 extension [Int64] {
   /// The range from the lowest to the highest value; nil if there are no values.
   package var range: ClosedRange<Int64>? {

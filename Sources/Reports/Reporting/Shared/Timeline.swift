@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 
 /// A period in which a cluster has one leader, or none. Times are in nanoseconds.
 struct LeaderInterval {
@@ -7,6 +8,20 @@ struct LeaderInterval {
   /// The name of the leader; nil while there is none.
   var leader: String?
   var term: UInt64
+}
+
+/// A fault or an operator step, as one run has recorded it.
+struct Disruption {
+  var start: TimelineEvent
+  /// The time at which it ended, in nanoseconds; nil if it did not.
+  var end: Int64?
+
+  var isFault: Bool { start.kind == .faultStarted }
+
+  /// Returns its description among the `faults` of the scenario; nil for a step.
+  func fault(among faults: [Outcome.FaultSummary]) -> Outcome.FaultSummary? {
+    isFault && faults.indices.contains(start.fault) ? faults[start.fault] : nil
+  }
 }
 
 extension SeedResult {
@@ -28,9 +43,20 @@ extension SeedResult {
     return intervals
   }
 
-  /// Returns when the fault or step that begins with `start` ends; nil if it does not.
-  func endTime(of start: TimelineEvent) -> Int64? {
-    timeline.first { $0.time >= start.time && $0.ends(start) }?.time
+  /// The faults and operator steps of the run, in the order in which they began.
+  var disruptions: [Disruption] {
+    let faultEnds = timeline.filter { $0.kind == .faultEnded }.map { ($0.fault, $0.time) }
+    // Never iterated.
+    let endOfFault = Dictionary(faultEnds) { first, _ in first }
+    let stepEnds = timeline.filter { $0.kind == .stepEnded }
+    return timeline.filter(\.startsDisruption).map { start in
+      guard start.kind == .stepStarted else {
+        return Disruption(start: start, end: endOfFault[start.fault])
+      }
+      // A timeline identifies a step by its text, to which the reason for a failure is added.
+      let later = stepEnds[stepEnds.partitionIndex { $0.time >= start.time }...]
+      return Disruption(start: start, end: later.first { $0.text.hasPrefix(start.text) }?.time)
+    }
   }
 
   /// Returns the periods in which one of `faults` has cut `member` off from all others. A partition
@@ -38,21 +64,12 @@ extension SeedResult {
   func partitions(of member: String, by faults: [Outcome.FaultSummary], until end: Int64)
     -> [(start: Int64, end: Int64)]
   {
-    timeline.filter {
-      $0.kind == .faultStarted && faults.indices.contains($0.fault)
-        && faults[$0.fault].isolatedMembers.contains(member)
-    }.map { ($0.time, endTime(of: $0) ?? end) }
+    disruptions.filter { $0.fault(among: faults)?.isolatedMembers.contains(member) == true }
+      .map { ($0.start.time, $0.end ?? end) }
   }
 }
 
 extension TimelineEvent {
   /// Whether this is the start of a fault or of an operator step.
   var startsDisruption: Bool { kind == .faultStarted || kind == .stepStarted }
-
-  /// Returns whether this event is an end of the fault or step that begins with `start`.
-  func ends(_ start: TimelineEvent) -> Bool {
-    start.kind == .faultStarted
-      ? kind == .faultEnded && fault == start.fault
-      : kind == .stepEnded && text.hasPrefix(start.text)
-  }
 }

@@ -77,18 +77,18 @@ public struct PeriodLog: Sendable {
   public func position(ofWorkDueAt time: SimTime) -> PeriodPosition {
     guard let last = windows.last else { return .outside }
     guard time < last.to else { return .after(last.period) }
-    var index = windows.count - 1
-    while index > 0, time < windows[index - 1].to { index -= 1 }
-    return .during(windows[index].period)
+    return .during(windows[windows.partitionIndex { time < $0.to }].period)
   }
 
   /// Returns the period in or after which an outage began.
   public func position(ofOutageFrom start: SimTime, to end: SimTime) -> PeriodPosition {
     let onset = min(end, start + Self.longestLead)
-    if let window = windows.first(where: { start < $0.to && $0.from < onset }) {
-      return .during(window.period)
+    let unended = windows.partitionIndex { start < $0.to }
+    if unended < windows.count, windows[unended].from < onset {
+      return .during(windows[unended].period)
     }
-    return windows.last { $0.from <= start }.map { .after($0.period) } ?? .outside
+    let begun = windows.partitionIndex { start < $0.from }
+    return begun > 0 ? .after(windows[begun - 1].period) : .outside
   }
 
   /// Divides an outage among the periods. It stays with its fault until a later one `interrupts`.
@@ -97,7 +97,8 @@ public struct PeriodLog: Sendable {
   )] {
     var parts = [(from: start, to: end, position: position(ofOutageFrom: start, to: end))]
     guard case .during = parts[0].position else { return parts }
-    for window in windows where start < window.from && window.from < end {
+    let later = windows[windows.partitionIndex { start < $0.from }...]
+    for window in later.prefix(while: { $0.from < end }) {
       guard interrupts[window.period], parts.last?.position != .during(window.period) else {
         continue
       }

@@ -132,8 +132,10 @@ public struct RunRecords: Sendable {
   }
 
   /// Adds an event to the timeline. The limit keeps a storm of pre-votes from filling the memory.
+  /// It does not apply to faults, whose number the scenario bounds.
   public mutating func addToTimeline(_ event: TimelineEvent) {
-    if timeline.count < 20_000 { timeline.append(event) }
+    let isOfFault = event.kind == .faultStarted || event.kind == .faultEnded
+    if timeline.count < 20_000 || isOfFault { timeline.append(event) }
   }
 
   /// Adds a violation, unless there are 100 already.
