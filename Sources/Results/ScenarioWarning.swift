@@ -6,6 +6,8 @@ public struct ScenarioWarning: Equatable, Sendable {
   /// cannot tell whether a change is beyond the limit of a rule.
   package static let lenientPass: String = "W216"
   package static let doubtfulChange: String = "W217"
+  /// The code of the warning that a load has sent no request.
+  package static let idleLoad: String = "W219"
 
   /// The code that `fedsim list codes` explains, such as "W202"; empty if it has none.
   public var code: String

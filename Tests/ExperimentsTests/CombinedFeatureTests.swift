@@ -148,6 +148,43 @@ final class CombinedFeatureTests: XCTestCase {
     }
   }
 
+  func testAMemberThatJoinsLaterDoesNotTakeTheClientsOfAnotherCluster() throws {
+    let scenario = """
+      federation: { strategy: peerWatch }
+      load: [{ from: b, arrivals: { every: 500ms } }]
+      steps: [{ at: 5s, do: addLearner, region: b, group: a }]
+      """
+    let outcome = try simulate(yaml: Self.federated + scenario)
+    XCTAssertEqual(outcome.labelValues(.cluster, of: .writeLatency), ["b"])
+  }
+
+  /// The cluster has a key for each region, and gossip can deliver the later one's update first.
+  func testAClusterMayServeTwoRegionsUnderAConflictRule() throws {
+    try LongRun.require()
+    let scenario = """
+      duration: 70s
+      regions: [eu-central-1, us-east-1, us-east-2]
+      groups: [{ name: a, members: { eu-central-1: 1 } }, { name: b, members: { us-east-1: 1 } }]
+      federation: { strategy: gossip, conflicts: fieldMerge }
+      load: [{ name: load0, from: everywhere, arrivals: { poisson: 10/s }, keys: { count: 2 } }]
+      faults: [{ at: 14s, kind: slowDisk, target: eu-central-1, extra: 2s, for: 6s }]
+      """
+    let run = try simulate(yaml: scenario, seed: 11).runs[0]
+    XCTAssertFalse(run.untested.contains("federation.ordered"))
+  }
+
+  func testWritesToAClusterThatDoesNotOwnThemAreRefusedWithAWarning() throws {
+    let scenario = """
+      federation: { strategy: peerWatch }
+      load: [{ from: b, to: b, arrivals: { every: 500ms } }]
+      """
+    for (cluster, isRefused) in [("a", true), ("b", false)] {
+      let outcome = try simulate(yaml: Self.federated + scenario, ["load.0.to=\(cluster)"])
+      XCTAssertEqual(outcome.sum(.operationsFailed) > 0, isRefused)
+      XCTAssertEqual(outcome.warnings.map(\.code), isRefused ? ["W208"] : [])
+    }
+  }
+
   func testANumberLabelsAVersionAsItIsWritten() throws {
     let labels = ["1.2", "1.10", "2.0", "-1", "20270102120000", "0.1234567"]
     let steps = labels.enumerated().map { index, label in

@@ -42,6 +42,26 @@ final class ObjectStepTests: XCTestCase {
     }
   }
 
+  func testMakeMirrorWarnsOfAnEtcdThatIsOlderThanItsModel() {
+    let table: [(federation: String, etcd: String, isWarned: Bool)] = [
+      ("preset: make-mirror", "version: '3.5'", true),
+      ("preset: make-mirror", "version: '3.6'", false),
+      ("strategy: naiveMirror", "version: 3.4.23", true),
+      ("preset: make-mirror", "preset: etcd-3.5", true),
+      ("strategy: peerWatch", "version: '3.5'", false),
+    ]
+    for (federation, etcd, isWarned) in table {
+      let text = """
+        duration: 60s
+        regions: [us-east-1, eu-west-1]
+        groups: [{ name: local, perRegion: 3, \(etcd) }]
+        federation: { \(federation) }
+        load: [{ from: us-east-1, arrivals: { fixed: 1/s } }]
+        """
+      XCTAssertEqual(codes(read(text, name: "a.yaml")), isWarned ? ["W220"] : [], text)
+    }
+  }
+
   func testEachMistakeIsReportedAtItsStepWithARemedy() throws {
     let table: [(step: String, code: String, help: String)] = [
       ("do: get, object: flgas, from: eu-west-1", "E123", "did you mean \"flags\"?"),

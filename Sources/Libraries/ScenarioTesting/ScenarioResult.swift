@@ -96,7 +96,10 @@ public struct ScenarioResult: Sendable {
     let verdict = VerdictText(
       Judgement(judged), of: scenario.input.name, isStrict: judged.hasStrictLimits)
     let isQuiet = judged.suppressedWarnings.contains(ScenarioWarning.lenientPass)
-    Warnings.report(lines: verdict.warnings + (isQuiet ? [] : verdict.lenientPasses))
+    let idle = judged.idleLoadWarnings.map {
+      "warning: \(scenario.input.name): \($0.text) [\($0.code)]"
+    }
+    Warnings.report(lines: idle + verdict.warnings + (isQuiet ? [] : verdict.lenientPasses))
     guard var error = verdict.error else { return }
     error.replay = replay
     error.replay?.failingSeed = verdict.failingSeed

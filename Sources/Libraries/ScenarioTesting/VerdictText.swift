@@ -68,6 +68,7 @@ struct VerdictText {
   /// Returns the figure that the pooled one hides, with its labels; nil if there is none.
   private static func hiddenText(of item: Judgement.Item) -> String? {
     guard let figure = item.strict?.figure else { return nil }
+    if let clause = figure.idleLoadClause { return "undecided, because \(clause)" }
     let value =
       figure.isUnbounded
       ? "unbounded (\(text(figure.unansweredShare, in: .ratio)) failed or were lost)"

@@ -301,10 +301,12 @@ extension Judgement.Item: ResultFileObject {
   /// The key "strict", which is derived from the runs and therefore not read.
   private static var strictField: JSONField<Self> {
     let actual = JSONCodec<Int64?>.nullable(.integer)
-      .described("Null if a failed request or a lost change decides the statistic.")
+      .described("Null if a failed request or a lost change decides it, or a load sent nothing.")
     let fields: [JSONField<Judgement.StrictResult>] = [
       .computed("verdict", .enumeration("verdict")) { $0.verdict },
-      .computed("actual", actual) { $0.figure.isUnbounded ? nil : $0.figure.value },
+      .computed("actual", actual) {
+        $0.figure.isUnbounded || $0.figure.isOfIdleLoad ? nil : $0.figure.value
+      },
       .computed("where", .labels) { $0.figure.place },
       .computed("unansweredPpm", .amount) { $0.figure.unansweredShare },
     ]

@@ -14,8 +14,23 @@ package struct LimitFigure: Equatable, Sendable {
   package var isOngoing: Bool = false
   /// Whether the value is the age of work that was in flight then, and so only a lower bound.
   package var isAgeOfUnfinishedWork: Bool = false
+  /// Whether the load that `place` names has sent nothing, so that the value means nothing.
+  package var isOfIdleLoad: Bool = false
 
   package var isUnbounded: Bool { value == Self.unbounded }
+
+  /// The clause that says which load has sent nothing; nil if the figure has a value.
+  package var idleLoadClause: String? {
+    isOfIdleLoad ? place[.load].map(IdleLoad.clause) : nil
+  }
+}
+
+extension LimitFigure {
+  /// Creates the missing figure of the load with the name `idleLoad`.
+  init(idleLoad: String) {
+    self.init(place: Labels([.init(.load, idleLoad)]), value: 0)
+    isOfIdleLoad = true
+  }
 }
 
 extension [LimitFigure] {

@@ -10,6 +10,8 @@ package struct RegressionJudge {
     case doubtful
     /// The tolerance is met so far, but work that the end of the run cut short could exceed it.
     case cutShort
+    /// The tolerance is met, but a load that the metric covers has sent nothing.
+    case idleLoad
     case noData
     case beyond
   }
@@ -94,6 +96,9 @@ package struct RegressionJudge {
     // The answered requests of a baseline that fails more often are only its quickest ones.
     if all.isEmpty || whole.verdict == .cutShort || !failsLessOften(byPlace[.none] ?? []) {
       all.insert(whole, at: 0)
+    }
+    if let name = (votes + bases).compactMap(\.idleLoad).first {
+      all.append(Change(verdict: .idleLoad, place: Labels([.init(.load, name)])))
     }
     let worst = all.max {
       ($0.verdict, $0.unansweredShare ?? 0) < ($1.verdict, $1.unansweredShare ?? 0)

@@ -14,6 +14,8 @@ struct Vote {
   var strictFigures: [LimitFigure] = []
   /// The one of those that has replaced `value`.
   private(set) var hidden: LimitFigure?
+  /// The name of a load that a strict limit covers, and that has sent nothing.
+  var idleLoad: String?
 
   init(seed: UInt64, value: Int64? = nil, reason: String = "") {
     (self.seed, self.value, self.reason) = (seed, value, reason)
@@ -21,6 +23,13 @@ struct Vote {
 
   /// Returns the vote under `strictLimits`, which is never more favorable than this one.
   func tightened(for rule: ExpectRule) -> Vote {
+    var vote = withWorstFigure(for: rule)
+    let fails = vote.value.map { !rule.comparison.holds($0, rule.limit) } ?? false
+    if let idleLoad, !fails { vote.hidden = LimitFigure(idleLoad: idleLoad) }
+    return vote
+  }
+
+  private func withWorstFigure(for rule: ExpectRule) -> Vote {
     let isUpperLimit = rule.comparison.isUpperLimit
     func meets(_ value: Int64) -> Bool { rule.comparison.holds(value, rule.limit) }
     guard let worst = strictFigures.worst(forUpperLimit: isUpperLimit) else { return self }
@@ -38,8 +47,10 @@ struct Vote {
     return vote
   }
 
-  /// Returns a vote without a value if this one meets an upper limit only because the run ended.
+  /// Returns a vote without a value if this one may meet its limit only because a load has sent
+  /// nothing, or because the run ended.
   func withdrawnIfItCouldExceed(_ rule: ExpectRule) -> Vote {
+    if let reason = hidden?.idleLoadClause { return Vote(seed: seed, reason: reason) }
     guard rule.comparison.isUpperLimit, let value, let worstCase,
       rule.comparison.holds(value, rule.limit), !rule.comparison.holds(worstCase, rule.limit)
     else { return self }
@@ -54,6 +65,7 @@ struct Vote {
     -> Vote
   {
     var vote = self
+    vote.idleLoad = idleLoad ?? other.idleLoad
     vote.strictFigures = strictFigures.paired(with: other.strictFigures).compactMap { own, theirs in
       var figure = own
       guard !theirs.isUnbounded, let value = relation.apply(own.value, theirs.value) else {
@@ -112,7 +124,10 @@ extension Outcome {
         vote.reason = "the run was interrupted"
         return vote
       }
-      if withStrictFigures { vote.strictFigures = StrictReader(run: run, subject: subject).figures }
+      if withStrictFigures {
+        vote.strictFigures = StrictReader(run: run, subject: subject).figures
+        vote.idleLoad = run.idleLoad(coveredBy: subject)
+      }
       if subject.metric.isLossOfData, value == nil || samples < minSamples,
         run.number(.lossUnknown) ?? 0 > 0
       {

@@ -7,7 +7,7 @@ extension Metric {
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
     .lagBy, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage, .clusterDown,
-    .loadDowntime, .unanswered, .inFlight,
+    .loadDowntime, .unanswered, .inFlight, .idleLoad,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -176,4 +176,9 @@ extension Metric {
     [.cluster, .region, .load, .operation, .kind], hasWindows: true,
     meaning: "Age of each request that was still in flight when the run ended, labeled as in "
       + "run.unanswered.")
+  public static let idleLoad: Metric = Metric(
+    .scalar, "run.idleLoad", "load that sent nothing", .count, .lower,
+    [.cluster, .region, .load, .operation, .kind], aggregation: .maximum,
+    meaning: "1 for each region and kind of request of a load that sent no request from any "
+      + "region after the warm-up. `kind` is the reason. The metric is absent for other loads.")
 }

@@ -212,6 +212,21 @@ public struct LoadPlan: Equatable, Sendable {
   }
 }
 
+extension Plan {
+  /// Returns the times between which `load` can start operations, from the start of the run.
+  package func activePeriod(of load: LoadPlan) -> (start: SimDuration, end: SimDuration) {
+    (load.during?.start ?? .zero, min(load.during?.end ?? duration, duration))
+  }
+
+  /// Returns whether `load` ends before its first operation is due, whatever the seed.
+  package func isNeverDue(_ load: LoadPlan) -> Bool {
+    let (start, end) = activePeriod(of: load)
+    // End users start at a random point of their first interval, and other clients at its end.
+    guard case .fixed(let gap) = load.arrivals, !isEndUsers(load) else { return start >= end }
+    return start + gap >= end
+  }
+}
+
 extension LoadPlan.Arrivals {
   /// The operations per second. Closed-loop clients are assumed to wait 10 ms for each response.
   public var perSecond: Double {

@@ -75,6 +75,7 @@ struct Simulation {
   mutating func result(isComplete: Bool) -> SeedResult {
     let end = isComplete ? system.engine.end : system.engine.now
     operators.countUnfinishedStepsAsFailed(&system.engine)
+    if isComplete { system.context.markIdleLoads() }
     observers.isClosing = true
     system.finish(at: end)
     finishEvent()

@@ -236,7 +236,7 @@ struct CompareCommand: Subcommand {
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {
       comparison.rendered(as: format, options(isFile))
     }
-    context.warnOfLenientPasses(comparison.outcomes, comparison.judgements)
+    context.warnOfResults(comparison.outcomes, comparison.judgements)
     for warning in comparison.findings.compactMap(\.warning) { context.warn(warning) }
     let measured = comparison.evaluated
     try context.write(shared.exports, measured) { render($0, true) }

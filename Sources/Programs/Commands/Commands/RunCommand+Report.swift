@@ -36,7 +36,7 @@ extension RunCommand {
         if !isList { options.scenarioArguments = [arguments] }
         return options
       }
-      context.warnOfLenientPasses(outcomes, judgements)
+      context.warnOfResults(outcomes, judgements)
       let measured = EvaluatedOutcomes(outcomes, judgements)
       try context.write(shared.exports, measured) { report.document($0, options(true)) }
       try report.writePage(to: shared.pagePath, options(true))

@@ -22,9 +22,11 @@ package struct EvaluatedOutcomes: Sendable {
 }
 
 extension CommandContext {
-  /// Warns of each limit of `outcomes` that is met only without `strictLimits`.
-  func warnOfLenientPasses(_ outcomes: [Outcome], _ judgements: [Judgement]) {
+  /// Warns of each load of `outcomes` that has sent nothing, and of each limit that is met only
+  /// without `strictLimits`.
+  func warnOfResults(_ outcomes: [Outcome], _ judgements: [Judgement]) {
     for (outcome, judgement) in zip(outcomes, judgements) {
+      for warning in outcome.idleLoadWarnings { warn(warning, about: outcome.name) }
       for (line, warning) in judgement.lenientPasses(of: outcome) {
         warn(warning, about: outcome.name + (line > 0 ? ", line \(line)" : ""))
       }

@@ -170,7 +170,8 @@ extension FederationPreset {
         + "than one client agent in a region"
     case .serf: "the limits on the size and number of user events"
     case .makeMirror:
-      "the memory of a backlog beside the source, where a compaction ends it instead; leases"
+      "the memory of a backlog beside the source, where a compaction ends it instead; leases; "
+        + "that etcdctl before 3.6 exits at a revision with more than 128 changes"
     case .fedsim: "API servers"
     }
   }

@@ -25,7 +25,7 @@ struct FailOnFinding: Sendable {
     switch deciding.verdict {
     case .within: .done
     case .doubtful: isStrict ? .undecided : .done
-    case .cutShort, .noData: .undecided
+    case .cutShort, .idleLoad, .noData: .undecided
     case .beyond: .expectationFailed
     }
   }
@@ -71,6 +71,7 @@ struct FailOnFinding: Sendable {
   private func text(of change: RegressionJudge.Change) -> String {
     if change.verdict == .noData { return "no seed has data in both scenarios" }
     if change.verdict == .cutShort { return "still growing when the run ends" }
+    if change.verdict == .idleLoad { return IdleLoad.clause(for: change.place[.load] ?? "") }
     let place = outcome.words(forPlace: change.place)
     var text = [Self.size(of: change), place].filter { !$0.isEmpty }.joined(separator: " ")
     if change.isOfFailures {

@@ -127,6 +127,7 @@ struct Sweep {
       isGrid = false
       wanted = try nextBisectionRuns(searches)
     }
+    warnOfIdleLoads(at: report.points)
     for search in searches {
       guard let rule = designs[search.design].rule, let path = searched?.setting.path else {
         continue
@@ -160,6 +161,17 @@ struct Sweep {
     if let (name, warning) = lenient.first { context.warn(warning, about: name) }
     let others = failing.count > 1 ? " and at \(counted(failing.count - 1, "other point"))" : ""
     return ", but the design fails at \(setting.path)=\(first.values[index]) (\(failure))\(others)"
+  }
+
+  /// Warns of the loads that have sent nothing at the first point that has any.
+  private func warnOfIdleLoads(at points: [SweepPoint]) {
+    let affected = points.filter { !$0.outcome.idleLoadWarnings.isEmpty }
+    guard let first = affected.first else { return }
+    let values = zip(variations, first.values).map { "\($0.path)=\($1)" }.joined(separator: ", ")
+    let others = affected.count > 1 ? " and \(counted(affected.count - 1, "other point"))" : ""
+    for warning in first.outcome.idleLoadWarnings {
+      context.warn(warning, about: "at \(values)\(others)")
+    }
   }
 
   private func point(of variant: SweepPlanBuilder.Variant, _ results: [SeedResult]) -> SweepPoint {

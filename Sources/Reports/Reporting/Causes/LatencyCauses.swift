@@ -243,7 +243,9 @@ struct LatencyCauses {
       return RootCause(
         .latency(factor), "the round trip to the \(title), \(leader)",
         phase == .normal ? .leader : nil, naming: [leader])
-    case .clientTrip where settings[.hub] ?? split.cluster != split.cluster:
+    // Other clusters forward their writes to the hub, and lease holders connect to it.
+    case .clientTrip where settings[.hub] ?? split.cluster != split.cluster,
+      .clientTrip where settings[.hub] != nil && settings[.leaseTTL] != nil:
       return RootCause(
         .latency(factor), "the round trip to the cluster that owns the objects", .hub)
     case .clientTrip:

@@ -132,7 +132,9 @@ struct ExpectationTable {
         var result =
           item.verdict == .failed ? "\(texts.actual) \(link) \(texts.limit)" : item.reason
         if item.rule.answer != nil { result = outcomes[index].withoutProvider(result) }
-        if outcomes[index].hasStrictLimits, let hidden = item.hiddenText(in: outcomes[index]) {
+        if outcomes[index].hasStrictLimits, let hidden = item.hiddenText(in: outcomes[index]),
+          hidden != result
+        {
           result =
             item.verdict == .failed
             ? "\(hidden), and the limit is \(texts.limit)" : "\(hidden); \(result)"

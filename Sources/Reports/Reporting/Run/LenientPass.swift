@@ -65,6 +65,7 @@ extension Judgement.Item {
     guard let figure = strict?.figure, case .metric(let metric, _) = rule.subject else {
       return nil
     }
+    if let clause = figure.idleLoadClause { return clause }
     let place = outcome.words(forPlace: figure.place, isBrief: isBrief)
     guard !figure.isUnbounded else {
       return metric.clause(unansweredShare: figure.unansweredShare, at: place)

@@ -54,6 +54,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case lenientPass = "W216"
   case doubtfulChange = "W217"
   case unlikeRealSystem = "W218"
+  case idleLoad = "W219"
+  case olderMirror = "W220"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -133,6 +135,11 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
         + "failed or unfinished work. It would not be met with strictLimits."
     case .unlikeRealSystem:
       "The real system of the preset would not copy a named object, or would copy a Secret."
+    case .idleLoad:
+      "A load sends no request, so a strict limit on its kind of request is undecided. A load that "
+        + "sends only in the warm-up gets just the warning."
+    case .olderMirror:
+      "A cluster's etcd is older than 3.6, but make-mirror is simulated as in etcdctl 3.6."
     case .doubtfulChange:
       "A change exceeds the limit of a --fail-on rule, but the seeds cannot tell it from luck."
     }

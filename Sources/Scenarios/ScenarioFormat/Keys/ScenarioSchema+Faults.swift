@@ -46,7 +46,7 @@ extension ScenarioSchema {
         "every", .duration(.wait), fallback: "the fault does not repeat",
         "The interval at which the fault repeats, from one start to the next. Requires `at`."),
       Key.manual(
-        "times", .integer(2...10_000), fallback: "until the end of the run",
+        "times", .integer(2...10_000), fallback: "until the end of the run, up to 10000",
         "The total number of occurrences of a fault that repeats. Requires `every`."),
     ],
     resolvedOrder: ["text", "start", "for"],

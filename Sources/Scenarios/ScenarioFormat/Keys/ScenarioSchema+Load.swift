@@ -41,7 +41,7 @@ extension ScenarioSchema {
       Key.manual(
         "to", .cluster, fallback: "\"nearest\"",
         "The cluster that receives the requests, or \"nearest\" for the cluster with the member "
-          + "nearest to the clients."),
+          + "nearest to the clients. Lease holders always use the hub or primary, if there is one."),
       Key.stored(
         "members", \.memberChoice, .choice(),
         formerValues: [
@@ -246,7 +246,8 @@ extension ScenarioSchema {
 
   static let arrivals: SchemaObject = SchemaObject(
     "arrivals", "the arrival settings", plural: "arrivals",
-    "When the operations of an open-loop load start. It takes exactly one key.",
+    "When the operations of an open-loop load start. It takes exactly one key. The first request "
+      + "to etcd comes one interval after the start of the load.",
     [
       SchemaField(
         "poisson", .rate,

@@ -29,8 +29,8 @@ extension Plan {
     outcome.rules = rules
     outcome.hasStrictLimits = hasStrictLimits
     outcome.suppressedWarnings = suppressedWarnings
-    outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) }
     outcome.runs = runs.sorted { $0.seed < $1.seed }
+    outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) } + outcome.idleLoadWarnings
     outcome.topology = topologyText
     outcome.clients = clientsText
     outcome.steps = steps.filter { $0.request == nil }.map(summary)

@@ -57,6 +57,7 @@ extension PlanBuilder {
     checkFence(view, strategy)
     if !hasKubernetes { connectServices(of: serviceOwner, view, strategy) }
     warnOfLostEndpoints(view)
+    if strategy.has(.makeMirror) { warnOfOlderMirror(view) }
     readShares(view)
     if groups.count == 1 {
       findings.add(
@@ -222,6 +223,18 @@ extension PlanBuilder {
       warnIfSet(
         "clocksAhead", in: view, "without \"conflicts\", \"health\" or a service with \"ports\"")
     }
+  }
+
+  /// Warns that the mirror lacks a flaw of the clusters' etcd release (etcd pull request 14340).
+  private mutating func warnOfOlderMirror(_ view: ObjectView) {
+    guard let older = groups.first(where: { $0.plan.version.minor < 6 })?.plan else { return }
+    findings.add(
+      .olderMirror,
+      "make-mirror is simulated as in etcdctl 3.6, although \(quoted(older.name)) runs etcd "
+        + "\(older.version)",
+      at: view.caret(view.has("strategy") ? "strategy" : "preset"),
+      note: "an older etcdctl exits at a revision that changes more than 128 keys",
+      help: "mirror with etcdctl 3.6 or later, and add \"W220\" to \"suppressWarnings\"")
   }
 
   /// Warns if pods fail over while clients keep calling the endpoints of the failed cluster.

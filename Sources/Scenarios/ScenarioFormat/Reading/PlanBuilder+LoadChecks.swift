@@ -170,6 +170,25 @@ extension PlanBuilder {
     return false
   }
 
+  /// Warns if a load sends the writes of a region with a cluster of its own to another cluster.
+  mutating func warnIfWritesMissTheirOwner(
+    _ load: LoadPlan, from origins: [Int], _ view: ObjectView
+  ) {
+    guard let federation, federation.owner == nil, let target = load.group, !load.isByHand,
+      load.ownership == .own, !load.failsOver, load.mix.contains(where: \.operation.isWrite)
+    else { return }
+    for region in origins {
+      let local = groups.indices.filter { groups[$0].voters.contains { $0.region == region } }
+      guard let owner = local.first, !local.contains(target) else { continue }
+      return findings.add(
+        .withoutEffect,
+        "these writes will be refused, because \(quoted(groups[owner].plan.name)) owns the objects "
+          + "of its region",
+        at: view.caret(view.has("to") ? "to" : "member"),
+        help: "send them to that cluster, or use a federation with a hub")
+    }
+  }
+
   /// Warns if a load writes Secrets that no sharing rule allows to be replicated.
   mutating func warnIfSecretsAreNotReplicated(_ load: LoadPlan, _ view: ObjectView) {
     guard let federation, load.resource == .secret, load.mix.contains(where: \.operation.isWrite),

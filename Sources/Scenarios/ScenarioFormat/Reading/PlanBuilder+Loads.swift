@@ -1,3 +1,4 @@
+import FedsimFederation
 import FedsimJSON
 import FedsimPlans
 import FedsimResults
@@ -19,6 +20,7 @@ extension PlanBuilder {
       guard let arrivals = arrivals(view, regions: regions.count) else { continue }
       load = read(ScenarioSchema.loadKeys, from: view, onto: load)
       check(load, view)
+      holdLeasesAtOwner(of: &load, view)
       load.failsOver = load.failsOver && checkFailoverSupport(load, view)
       let usesLeaseKeys =
         load.mix.contains { $0.operation == .lease } && view.view("keys")?.integer("count") == nil
@@ -29,8 +31,27 @@ extension PlanBuilder {
         }
         loads.append(load)
       }
-      if !regions.isEmpty { warnIfSecretsAreNotReplicated(load, view) }
+      guard !regions.isEmpty else { continue }
+      warnIfSecretsAreNotReplicated(load, view)
+      warnIfWritesMissTheirOwner(load, from: regions, view)
+      LoadTimingCheck(load: load, view: view, regionCount: regions.count, plan: plan)
+        .warnIfNeverDue(&findings)
     }
+  }
+
+  /// Points lease holders at the hub or primary, if there is one. That cluster executes every
+  /// write, including a grant, and no other cluster could renew the lease.
+  private mutating func holdLeasesAtOwner(of load: inout LoadPlan, _ view: ObjectView) {
+    guard let owner = federation?.owner.map({ Int($0.index) }), groups.indices.contains(owner),
+      load.mix.contains(where: { $0.operation == .lease }), load.group != owner
+    else { return }
+    if load.group != nil {
+      let name = quoted(groups[owner].plan.name)
+      for key in ["to", "member"] {
+        warnIfSet(key, in: view, "because \(name) owns all objects, and so holds all leases")
+      }
+    }
+    (load.target, load.member) = (.group(owner), nil)
   }
 
   /// Returns the [start, end] interval under `key`, and reports it if it is empty.
@@ -94,11 +115,12 @@ extension PlanBuilder {
     if case .group(let group) = target, !name.contains("/") {
       path = "\(groups[group].plan.name)/\(name)"
     } else if groups.count > 1, !name.contains("/") {
+      let likely = groups.first { $0.plan.members.contains { $0.name == name } } ?? groups[0]
       findings.add(
         .unknownReference, "the member name is ambiguous because the scenario has several clusters",
         at: node.span,
         help:
-          "set \"to\", or write CLUSTER/MEMBER, such as \(quoted("\(groups[0].plan.name)/\(name)"))"
+          "set \"to\", or write CLUSTER/MEMBER, such as \(quoted("\(likely.plan.name)/\(name)"))"
       )
       return nil
     }

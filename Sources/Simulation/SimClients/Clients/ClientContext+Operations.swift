@@ -44,7 +44,9 @@ extension ClientContext {
     let value = loads[load].nextValue()
     engine.addToDigest(UInt64(key.index) << 32 | UInt64(value.sizeInBytes))
     engine.addToDigest(value.identity ^ kind.digestCode)
-    guard !areClientsDownWithRegion(load) else {
+    let areDown = areClientsDownWithRegion(load)
+    recordDueRequest(of: load, isSent: !areDown)
+    guard !areDown else {
       scheduleAfterThinkTime(load, atLeast: .milliseconds(100))
       return nil
     }

@@ -14,6 +14,10 @@ public struct Load: Sendable {
   public let station: Station
   /// Whether a `ClientKind` begins the load's operations, in place of its arrivals and mix.
   public var isDrivenByKind: Bool = false
+  /// Whether a request has been due while the clients were down.
+  var hasMissedRequest: Bool = false
+  /// The time at which the clients last began a request; nil before the first.
+  var lastRequest: SimTime?
   /// The time for which a client waits for one attempt, and for all attempts of an operation.
   public let attemptTimeout: SimDuration
   public let timeout: SimDuration

@@ -219,8 +219,10 @@ struct LeaseClients: ClientKind {
       return holders[holder].closeStream(&context)
     }
     scheduleRound(of: holder, &context)
+    let isDown = context.areClientsDownWithRegion(load)
+    context.recordDueRequest(of: load, isSent: !isDown)
     switch holders[holder].stage {
-    case _ where context.areClientsDownWithRegion(load): holders[holder].stage = .idle
+    case _ where isDown: holders[holder].stage = .idle
     case .idle:
       let lease = makeLeaseID(for: load, context)
       holders[holder].generation += 1

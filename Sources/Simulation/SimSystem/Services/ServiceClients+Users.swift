@@ -29,7 +29,9 @@ extension ServiceClients {
     if let gap = context.loads[load].arrivals.nextGap() {
       context.schedule(Event.arrival(load), for: load, at: now + gap)
     }
-    guard !context.areUsersLost(load) else {
+    let areLost = context.areUsersLost(load)
+    context.recordDueRequest(of: load, isSent: !areLost)
+    guard !areLost else {
       return scheduleNextCall(of: load, after: now + .milliseconds(100), &context)
     }
     let attempt = CallAttempt(

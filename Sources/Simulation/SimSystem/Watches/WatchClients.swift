@@ -117,6 +117,7 @@ struct WatchClients: ClientKind {
           schedule(.connect, for: client, after: .zero, &context)
           continue
         }
+        context.recordDueRequest(of: clients[client].load, isSent: false)
         endAttempt(of: client, &context)
         discardUnread(of: client, at: context.now)
         (clients[client].nextRevision, clients[client].relistingSince) = (Revision(0), nil)
@@ -171,6 +172,7 @@ struct WatchClients: ClientKind {
   /// Opens a stream that resumes at `nextRevision`, or waits for a connection.
   private mutating func connect(_ client: Int, _ context: inout ClientContext) {
     guard !context.areClientsDownWithRegion(clients[client].load) else { return }
+    context.recordDueRequest(of: clients[client].load, isSent: true)
     guard let stream = context.openStream(of: clients[client].client) else {
       clients[client].attempt.isWaitingForConnection = true
       return
