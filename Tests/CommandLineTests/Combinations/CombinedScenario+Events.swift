@@ -15,8 +15,9 @@ extension CombinedScenario {
     for number in 0..<draws.pick([0, 1, 1, 2, 3]) {
       let kind = drawKindOfFault()
       var keys = ["id: fault\(number)", drawStart(), "kind: \(kind)"]
-      if !kind.hasPrefix("transferLeader"), !draws.oneIn(5) {
-        keys.append("for: \(draws.pick(["20ms", "2s", "2s, every: 5s", "6s", "15s"]))")
+      if !kind.hasPrefix("transferLeader"), hasQuietEnding || !draws.oneIn(5) {
+        let repeated = "2s, every: 5s" + (hasQuietEnding ? ", times: 3" : "")
+        keys.append("for: \(draws.pick(["20ms", "2s", repeated, "6s", "15s"]))")
       }
       faults.append(keys)
     }
@@ -109,10 +110,43 @@ extension CombinedScenario {
     }
   }
 
+  private var acceptsServiceSteps: Bool {
+    topology != .single && !["strategy: none", "consul-wan"].contains(where: yaml.contains)
+  }
+
+  /// Adds an outage during which one object and one export come and go several times, and a load
+  /// that puts and deletes a few keys. A federation may copy any subset of those versions.
+  mutating func addChangesDuringOutage() {
+    let length = draws.pick([8, 20, 70])
+    let cut = "kind: partition, isolate: \(drawRegion())"
+    faults.append(["id: outage", "at: 10s", "for: \(length)s", cut])
+    let origin = draws.pick(Array(regions.dropFirst(topology == .hub ? 1 : 0)))
+    addAlternating("put", "delete", on: "object: reused, from: \(origin)", until: 10 + length)
+    if acceptsServiceSteps {
+      addAlternating(
+        "export", "withdraw", on: "service: again, from: \(origin)", until: 10 + length)
+    }
+    guard draws.oneIn(2) else { return }
+    loads.append([
+      "name: churn", "from: \(drawRegion())", "mix: { put: 1, delete: 1 }", "keys: { count: 3 }",
+      "arrivals: { poisson: 2/s }", "during: [5s, \(draws.pick([15, 40]))s]",
+    ])
+  }
+
+  /// Adds steps that create and remove `subject` in turn, up to shortly after `end` seconds.
+  private mutating func addAlternating(
+    _ creation: String, _ removal: String, on subject: String, until end: Int
+  ) {
+    let times = (0..<draws.int(in: 2...7)).map { _ in draws.int(in: 8_000...(end + 2) * 1_000) }
+    for (number, time) in times.sorted().enumerated() {
+      steps.append([
+        "at: \(time)ms", "do: \(number.isMultiple(of: 2) ? creation : removal)", subject,
+      ])
+    }
+  }
+
   mutating func addServiceSteps() {
-    let refusingDesigns = ["strategy: none", "consul-wan"]
-    guard topology != .single, !refusingDesigns.contains(where: yaml.contains), draws.oneIn(2)
-    else { return }
+    guard acceptsServiceSteps, draws.oneIn(2) else { return }
     let service = topology == .hub ? "pay" : draws.pick(["shop", "shop", "pay"])
     let members = Array(regions.dropFirst(topology == .hub ? 1 : 0))
     let exporter = draws.pick(members)

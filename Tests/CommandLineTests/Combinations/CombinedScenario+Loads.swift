@@ -4,10 +4,11 @@ import FedsimTestSupport
 extension CombinedScenario {
   mutating func addLoads() {
     if hasService, !draws.oneIn(7) {
-      loads.append([
-        "name: callers", drawOrigin(), "operation: \(draws.pick(["call", "call", "resolve"]))",
-        "service: shop", "arrivals: { poisson: \(draws.pick(["0.3/s", "4/s"])) }",
-      ])
+      loads.append(
+        [
+          "name: callers", drawOrigin(), "operation: \(draws.pick(["call", "call", "resolve"]))",
+          "service: shop", "arrivals: { poisson: \(draws.pick(["0.3/s", "4/s"])) }",
+        ] + (hasQuietEnding ? ["during: [0s, \(duration)s]"] : []))
     }
     for number in 0..<draws.pick([0, 1, 1, 2, 3]) {
       loads.append(["name: load\(number)", drawOrigin()] + drawEtcdLoad())
@@ -79,7 +80,7 @@ extension CombinedScenario {
     let period = "[\(draws.int(in: 0...7))s, \(draws.int(in: 8...min(duration, 70)))s]"
     var keys = [pace, drawKeys()]
     // Convergence is checked only long after the last write, so loads stop early in a long run.
-    keys += sometimes("during", [period], oneIn: duration > 70 ? 1 : 5)
+    keys += sometimes("during", [period], oneIn: duration > 70 || hasQuietEnding ? 1 : 5)
     keys += sometimes("sequentialRequests", ["3"], oneIn: 6)
     return keys
   }

@@ -14,8 +14,10 @@ struct CombinedScenario {
   let topology: Topology
   /// The regions. In a federation, each has one cluster of the same name, and the first is the hub.
   let regions: [String]
-  /// The length of the run in seconds.
+  /// The seconds in which faults, steps and loads begin.
   let duration: Int
+  /// Whether everything ends, and a federation then runs until its convergence can be checked.
+  let hasQuietEnding: Bool
   /// The number of voters and learners in each region at the start. Never iterated.
   private(set) var memberCounts: [String: Int] = [:]
   private(set) var hasQuota: Bool = false
@@ -30,27 +32,34 @@ struct CombinedScenario {
   /// The other top-level keys.
   private var settings: [String] = []
 
-  init(seed: UInt64) {
+  init(seed: UInt64, hasQuietEnding: Bool) {
     var draws = Draws(seed: seed, .operations, fnv1a("combined scenario"))
     var unused = Self.cloudRegions
     let regionCount = draws.pick([2, 3, 3, 4])
     regions = (0..<regionCount).map { _ in unused.remove(at: draws.int(in: 0...unused.count - 1)) }
-    topology = draws.pick([.single, .single, .single, .peers, .peers, .peers, .hub, .hub, .mesh])
-    duration = draws.pick([15, 15, 25, 25, 40, 70, 300])
-    self.draws = draws
+    let federations: [Topology] = [.peers, .peers, .peers, .hub, .hub, .mesh]
+    topology = draws.pick(federations + (hasQuietEnding ? [.mesh] : [.single, .single, .single]))
+    duration = draws.pick(hasQuietEnding ? [25, 40, 70] : [15, 15, 25, 25, 40, 70, 300])
+    (self.draws, self.hasQuietEnding) = (draws, hasQuietEnding)
 
-    settings = ["duration: \(duration)s", "regions: \(Self.list(regions))"]
+    settings = ["regions: \(Self.list(regions))"]
     settings += sometimes("warmup", ["0s", "2s", "5s"], oneIn: 3)
     let networks = ["{ loss: 1% }", "{ loss: 8% }", "{ bandwidth: 5Mbit/s }", "{ mode: datagram }"]
     settings += sometimes("network", networks, oneIn: 6)
     settings += ["groups: [\(Self.map(drawGroup()))]"]
     if topology != .single { settings += ["federation: \(Self.map(drawFederation()))"] }
+    settings.append("duration: \(duration + (hasQuietEnding ? convergenceTime : 0))s")
     addLoads()
     addFaults()
     addOperatorSteps()
     addObjectSteps()
     addServiceSteps()
+    if hasQuietEnding { addChangesDuringOutage() }
   }
+
+  /// The seconds after the last fault has begun that the check of convergence needs. A hub's
+  /// controllers back off for up to 1,000 s, and the check allows for that twice.
+  private var convergenceTime: Int { topology == .hub ? 3_300 : 600 }
 
   var yaml: String {
     var lines = settings
@@ -89,9 +98,10 @@ struct CombinedScenario {
     keys += sometimes("checkQuorum", ["false"], oneIn: 15)
     keys += sometimes("version", ["'3.4'", "'3.5.1'", "'3.5'"], oneIn: 7)
     keys += sometimes("disk", ["hdd-shared", "40ms"], oneIn: 10)
-    keys += sometimes("skipIdleHeartbeats", ["true"], oneIn: 10)
+    // Heartbeats would take most of the time of a quiet ending.
+    keys += sometimes("skipIdleHeartbeats", ["true"], oneIn: hasQuietEnding ? 1 : 10)
     guard topology == .single else {
-      let size = draws.pick([1, 3, 3])
+      let size = draws.pick(hasQuietEnding ? [1, 1, 3] : [1, 3, 3])
       for region in regions { memberCounts[region] = size }
       return ["name: local", "perRegion: \(size)"] + keys
     }

@@ -17,10 +17,15 @@ final class CombinedScenarioTests: XCTestCase {
     "kind: nodeLoss", "kind: nodePartition", "kind: podCrash",
   ]
 
+  private func hasQuietEnding(seed: UInt64) -> Bool { seed.isMultiple(of: 5) }
+
   /// Returns the first scenario for `seed` that the reader accepts.
   private func validScenario(seed: UInt64) throws -> String {
     let attempts: Range<UInt64> = 0..<20
-    let candidates = attempts.lazy.map { CombinedScenario(seed: seed &+ $0 << 32).yaml }
+    let isQuiet = hasQuietEnding(seed: seed)
+    let candidates = attempts.lazy.map {
+      CombinedScenario(seed: seed &+ $0 << 32, hasQuietEnding: isQuiet).yaml
+    }
     return try XCTUnwrap(
       candidates.first { ScenarioReader.read(bytes: Array($0.utf8), name: "a.yaml").plan != nil })
   }
@@ -39,16 +44,27 @@ final class CombinedScenarioTests: XCTestCase {
   }
 
   func testNothingTrapsNoInvariantIsViolatedAndNoShareExceedsTheWhole() throws {
-    for seed in Seeds.range(LongRun.choose(quick: 1, sample: Self.sampleCount, long: 500)) {
+    let seeds = Seeds.range(LongRun.choose(quick: 1, sample: Self.sampleCount, long: 500))
+    var (quietCount, checkedCount) = (0, 0)
+    for seed in seeds {
       let yaml = try validScenario(seed: seed)
-      let found = try problems(of: yaml, seed: seed)
-      XCTAssertEqual(found, [], "FEDSIM_SEED=\(seed) repeats this scenario:\n\(yaml)")
+      let (problems, isConvergenceChecked) = try run(yaml, seed: seed)
+      XCTAssertEqual(problems, [], "FEDSIM_SEED=\(seed) repeats this scenario:\n\(yaml)")
+      guard hasQuietEnding(seed: seed) else { continue }
+      quietCount += 1
+      if isConvergenceChecked { checkedCount += 1 }
     }
+    // Some designs do not promise to converge, and a destroyed member or an alarm can outlast a run.
+    print("Convergence was checked in \(checkedCount) of \(quietCount) quiet endings.")
+    if quietCount >= 20 { XCTAssertGreaterThanOrEqual(checkedCount * 2, quietCount) }
   }
 
   /// Runs the scenario in another process, so that a trap fails only this seed.
-  private func problems(of yaml: String, seed: UInt64) throws -> [String] {
+  private func run(_ yaml: String, seed: UInt64) throws -> (
+    problems: [String], isConvergenceChecked: Bool
+  ) {
     var problems: [String] = []
+    var isConvergenceChecked = false
     try withFolder { folder in
       try write(yaml, to: "\(folder)/a.yaml")
       let run = try Programs.fastest().run(
@@ -62,8 +78,12 @@ final class CombinedScenarioTests: XCTestCase {
       for list in [result["scorecard"], result["metrics"], result["phases"]?["metrics"]] {
         problems += try XCTUnwrap(list?.elements).filter(isImpossibleShare).map { $0.text(.line) }
       }
+      let untested = result["runs"]?.elements?.first?["untested"]?.elements ?? []
+      isConvergenceChecked =
+        result["scenario"]?["federation"]?.value == .bool(true)
+        && !untested.contains { $0.string == "federation.converged" }
     }
-    return problems
+    return (problems, isConvergenceChecked)
   }
 
   /// Returns whether `figure`, a metric or a row of the scorecard, is a share outside 0 to 100%.
