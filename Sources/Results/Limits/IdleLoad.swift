@@ -96,7 +96,7 @@ extension SeedResult {
 }
 
 extension Outcome {
-  /// A warning for each load without a measured request in some run, unless the reader has given it.
+  /// A warning for each load without a measured request in some run, apart from the reader's.
   package var idleLoadWarnings: [ScenarioWarning] {
     guard !suppressedWarnings.contains(ScenarioWarning.idleLoad) else { return [] }
     let marks = runs.map { $0.records(of: .idleLoad).map(\.labels) }

@@ -54,7 +54,7 @@ final class CombinedScenarioTests: XCTestCase {
       quietCount += 1
       if isConvergenceChecked { checkedCount += 1 }
     }
-    // Some designs do not promise to converge, and a destroyed member or an alarm can outlast a run.
+    // Some designs do not promise to converge, and a lost member or an alarm can outlast a run.
     print("Convergence was checked in \(checkedCount) of \(quietCount) quiet endings.")
     if quietCount >= 20 { XCTAssertGreaterThanOrEqual(checkedCount * 2, quietCount) }
   }

@@ -41,7 +41,8 @@ extension ScenarioSchema {
       Key.manual(
         "to", .cluster, fallback: "\"nearest\"",
         "The cluster that receives the requests, or \"nearest\" for the cluster with the member "
-          + "nearest to the clients. Lease holders always use the hub or primary, if there is one."),
+          + "nearest to the clients. Lease holders always use the hub or primary, if there is "
+          + "one."),
       Key.stored(
         "members", \.memberChoice, .choice(),
         formerValues: [

@@ -189,8 +189,8 @@ public struct ReplicationMonitor: Sendable {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
   }
 
-  /// Stops expecting `cluster` to have an object of the hub, unless a Work assigns it there. Returns
-  /// whether it has done so.
+  /// Stops expecting `cluster` to have an object of the hub, unless a Work assigns it there.
+  /// Returns whether it has done so.
   @discardableResult mutating func stopExpectingCopyIfUnassigned(
     _ object: KeyID, in cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
