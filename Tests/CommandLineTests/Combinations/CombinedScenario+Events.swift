@@ -95,8 +95,9 @@ extension CombinedScenario {
       ["changePlacement, clusters: 1"],
     ]
     if hasService {
+      let scale = "scaleDeployment, replicas: \(draws.pick([0, 5]))"
       procedures += [
-        ["updateDeployment"], ["scaleDeployment, replicas: \(draws.pick([0, 5]))"],
+        ["updateDeployment", scale], [scale],
         ["deleteDeployment"], ["createDeployment, name: cart, replicas: 2"],
       ]
     }

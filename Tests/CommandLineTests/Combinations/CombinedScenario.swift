@@ -57,9 +57,9 @@ struct CombinedScenario {
     if hasQuietEnding { addChangesDuringOutage() }
   }
 
-  /// The seconds after the last fault has begun that the check of convergence needs. A hub's
-  /// controllers back off for up to 1,000 s, and the check allows for that twice.
-  private var convergenceTime: Int { topology == .hub ? 3_300 : 600 }
+  /// The seconds after the last fault has begun that the check of convergence needs. A refused
+  /// step is repeated for 300 s. A hub backs off for up to 1,000 s, which the check allows twice.
+  private var convergenceTime: Int { topology == .hub ? 3_300 : 900 }
 
   var yaml: String {
     var lines = settings

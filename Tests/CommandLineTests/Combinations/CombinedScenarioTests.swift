@@ -17,15 +17,23 @@ final class CombinedScenarioTests: XCTestCase {
     "kind: nodeLoss", "kind: nodePartition", "kind: podCrash",
   ]
 
+  /// The settings under which convergence is not checked: the design does not promise it, or a lost
+  /// member or an alarm can outlast the run.
+  private static let excusingDivergence: [String] = [
+    "strategy: none", "naiveMirror", "make-mirror", "linkerd", "argocd", "wave:", "do: destroy",
+    "quota:",
+  ]
+
   private func hasQuietEnding(seed: UInt64) -> Bool { seed.isMultiple(of: 5) }
 
-  /// Returns the first scenario for `seed` that the reader accepts.
+  /// Returns the first scenario for `seed` that the reader accepts. One with a quiet ending must
+  /// also be expected to converge.
   private func validScenario(seed: UInt64) throws -> String {
-    let attempts: Range<UInt64> = 0..<20
+    let attempts: Range<UInt64> = 0..<40
     let isQuiet = hasQuietEnding(seed: seed)
     let candidates = attempts.lazy.map {
       CombinedScenario(seed: seed &+ $0 << 32, hasQuietEnding: isQuiet).yaml
-    }
+    }.filter { !isQuiet || !Self.excusingDivergence.contains(where: $0.contains) }
     return try XCTUnwrap(
       candidates.first { ScenarioReader.read(bytes: Array($0.utf8), name: "a.yaml").plan != nil })
   }
@@ -44,27 +52,16 @@ final class CombinedScenarioTests: XCTestCase {
   }
 
   func testNothingTrapsNoInvariantIsViolatedAndNoShareExceedsTheWhole() throws {
-    let seeds = Seeds.range(LongRun.choose(quick: 1, sample: Self.sampleCount, long: 500))
-    var (quietCount, checkedCount) = (0, 0)
-    for seed in seeds {
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: Self.sampleCount, long: 500)) {
       let yaml = try validScenario(seed: seed)
-      let (problems, isConvergenceChecked) = try run(yaml, seed: seed)
-      XCTAssertEqual(problems, [], "FEDSIM_SEED=\(seed) repeats this scenario:\n\(yaml)")
-      guard hasQuietEnding(seed: seed) else { continue }
-      quietCount += 1
-      if isConvergenceChecked { checkedCount += 1 }
+      let found = try problems(of: yaml, seed: seed)
+      XCTAssertEqual(found, [], "FEDSIM_SEED=\(seed) repeats this scenario:\n\(yaml)")
     }
-    // Some designs do not promise to converge, and a lost member or an alarm can outlast a run.
-    print("Convergence was checked in \(checkedCount) of \(quietCount) quiet endings.")
-    if quietCount >= 20 { XCTAssertGreaterThanOrEqual(checkedCount * 2, quietCount) }
   }
 
   /// Runs the scenario in another process, so that a trap fails only this seed.
-  private func run(_ yaml: String, seed: UInt64) throws -> (
-    problems: [String], isConvergenceChecked: Bool
-  ) {
+  private func problems(of yaml: String, seed: UInt64) throws -> [String] {
     var problems: [String] = []
-    var isConvergenceChecked = false
     try withFolder { folder in
       try write(yaml, to: "\(folder)/a.yaml")
       let run = try Programs.fastest().run(
@@ -78,12 +75,13 @@ final class CombinedScenarioTests: XCTestCase {
       for list in [result["scorecard"], result["metrics"], result["phases"]?["metrics"]] {
         problems += try XCTUnwrap(list?.elements).filter(isImpossibleShare).map { $0.text(.line) }
       }
-      let untested = result["runs"]?.elements?.first?["untested"]?.elements ?? []
-      isConvergenceChecked =
-        result["scenario"]?["federation"]?.value == .bool(true)
-        && !untested.contains { $0.string == "federation.converged" }
+      guard hasQuietEnding(seed: seed) else { return }
+      let untested = try XCTUnwrap(result["runs"]?.elements?.first?["untested"]?.elements)
+      if untested.contains(where: { $0.string == "federation.converged" }) {
+        problems.append("the ending is too short or not quiet, so convergence was not checked")
+      }
     }
-    return (problems, isConvergenceChecked)
+    return problems
   }
 
   /// Returns whether `figure`, a metric or a row of the scorecard, is a share outside 0 to 100%.
