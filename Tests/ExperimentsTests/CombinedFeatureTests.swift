@@ -158,6 +158,32 @@ final class CombinedFeatureTests: XCTestCase {
     XCTAssertEqual(outcome.labelValues(.cluster, of: .writeLatency), ["b"])
   }
 
+  func testAStepIgnoresAMemberThatJoinsLater() throws {
+    let scenario = """
+      duration: 6s
+      regions: [us-west-2, us-east-1, eu-west-1]
+      groups: [{ name: west, members: { us-west-2: 1 } }, { name: east, members: { us-east-1: 1 } }]
+      steps:
+        - { at: 3s, do: put, object: flags, value: blue, from: eu-west-1 }
+        - { at: 4s, do: get, object: flags, returns: blue, from: east }
+        - { at: 5s, do: addLearner, region: eu-west-1, group: west }
+      """
+    XCTAssertEqual(Judgement(try simulate(yaml: scenario)).items.map(\.verdict), [.met])
+  }
+
+  func testUnderAConflictRuleAnyClusterTakesAnyWrite() throws {
+    for loads in ["from: a, to: b", "from: everywhere, objects: others"] {
+      let scenario = """
+        federation: { strategy: peerWatch, conflicts: lastWriter }
+        load: [{ \(loads), arrivals: { every: 500ms }, during: [2s, 5s] }]
+        """
+      let outcome = try simulate(yaml: Self.federated + scenario)
+      XCTAssertEqual(outcome.warnings, [], loads)
+      XCTAssertGreaterThan(outcome.sum(.changesDelivered), 0, loads)
+      XCTAssertEqual(outcome.sum(.changesDelivered), outcome.sum(.operationsOffered), loads)
+    }
+  }
+
   /// The cluster has a key for each region, and gossip can deliver the later one's update first.
   func testAClusterMayServeTwoRegionsUnderAConflictRule() throws {
     try LongRun.require()

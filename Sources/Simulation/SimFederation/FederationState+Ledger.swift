@@ -133,8 +133,8 @@ extension FederationState {
     }
     let link = FederationLink(origin: owner, importer: cluster)
     let cause = diagnosis.lagCause(on: link, transport, engine)
-    guard cause == .transit, let missing else { return cause }
-    return diagnosis.hasDropped(missing.revision, on: link, transport) ? .skipped : .transit
+    guard cause.isOfWorkingMirror, let missing else { return cause }
+    return diagnosis.hasDropped(missing.revision, on: link, transport) ? .skipped : cause
   }
 
   /// Returns the cause for which `cluster` lacks the oldest of its missing versions of `keys`, as

@@ -37,9 +37,12 @@ struct LoadTimingCheck {
   private func advice(from start: SimDuration, to end: SimDuration, in syntax: ScenarioSyntax)
     -> String
   {
+    guard plan.warmup < end else {
+      return "shorten the interval, and let \"during\" end after the warm-up"
+    }
     // A split load gives each region an interval that is longer by the number of regions.
     let parts = Int64(view.flag("split") == true ? regionCount : 1)
-    let measuredStart = plan.warmup < end ? max(start, plan.warmup) : start
+    let measuredStart = max(start, plan.warmup)
     let wait = measuredStart - start + (end - measuredStart) / 2
     let step = parts * 1_000
     let microseconds = (wait.nanoseconds + step - 1) / step

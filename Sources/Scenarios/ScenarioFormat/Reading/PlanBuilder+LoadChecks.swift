@@ -170,22 +170,30 @@ extension PlanBuilder {
     return false
   }
 
-  /// Warns if a load sends the writes of a region with a cluster of its own to another cluster.
+  /// Warns if a load sends a region's writes to a cluster other than the nearest, which owns them.
   mutating func warnIfWritesMissTheirOwner(
     _ load: LoadPlan, from origins: [Int], _ view: ObjectView
   ) {
-    guard let federation, federation.owner == nil, let target = load.group, !load.isByHand,
-      load.ownership == .own, !load.failsOver, load.mix.contains(where: \.operation.isWrite)
+    guard let federation, federation.owner == nil, federation.conflicts == nil,
+      let target = load.group, !load.isByHand, load.ownership == .own,
+      load.mix.contains(where: \.operation.isWrite), links.count == regions.count * regions.count
     else { return }
     for region in origins {
-      let local = groups.indices.filter { groups[$0].voters.contains { $0.region == region } }
-      guard let owner = local.first, !local.contains(target) else { continue }
+      let delays: [SimDuration?] = groups.map { group in
+        group.plan.members.map {
+          $0.region == region ? .zero : links[region * regions.count + $0.region].oneWay
+        }.min()
+      }
+      let shortest = delays.compactMap(\.self).min()
+      guard delays[target] != shortest, let owner = delays.firstIndex(of: shortest) else {
+        continue
+      }
       return findings.add(
         .withoutEffect,
         "these writes will be refused, because \(quoted(groups[owner].plan.name)) owns the objects "
-          + "of its region",
+          + "of the clients in \(regions[region].name)",
         at: view.caret(view.has("to") ? "to" : "member"),
-        help: "send them to that cluster, or use a federation with a hub")
+        help: "send them to that cluster, or set \"conflicts\" so that every cluster may write")
     }
   }
 

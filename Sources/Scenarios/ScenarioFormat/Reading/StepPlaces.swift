@@ -30,13 +30,13 @@ struct StepPlaces {
     return nil
   }
 
-  /// Returns the cluster with the member nearest to `region`. A hub or broker is chosen only if no
-  /// other cluster is as near.
+  /// Returns the cluster with the initial member nearest to `region`. A hub or broker is chosen
+  /// only if no other cluster is as near.
   private func nearestGroup(to region: Int) -> Int? {
     guard layout.links.count == layout.regions.count * layout.regions.count else { return nil }
     let center = layout.federation.flatMap { $0.strategy.hasCenter ? $0.center : nil }
     func rank(_ group: Int) -> (Int64, Int) {
-      let distances = layout.groups[group].members.map {
+      let distances = layout.groups[group].members.filter { !$0.joinsLater }.map {
         $0.region == region ? 0 : layout.roundTrip(region, $0.region).nanoseconds
       }
       return (distances.min() ?? .max, group == center ? 1 : 0)

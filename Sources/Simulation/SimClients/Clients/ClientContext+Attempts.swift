@@ -43,7 +43,10 @@ extension ClientContext {
   public mutating func send(_ id: OperationID, to member: MemberIndex) {
     let (load, now) = (operations[id].load, now)
     operations[id].beginAttempt(at: member, now)
-    if loads[load].plan.failsOver, operations[id].kind.isWrite {
+    // Under a conflict rule, every cluster writes every object under a key of its own.
+    if isFederated, operations[id].kind.isWrite, federation?.shared != nil,
+      !loads[load].plan.isByHand
+    {
       operations[id].key = engine.keys.key(
         operations[id].key, writtenIn: engine.cluster(of: member))
     }

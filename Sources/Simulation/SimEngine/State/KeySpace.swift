@@ -43,9 +43,14 @@ public struct KeySpace: Sendable {
       !$0.mix.allSatisfy(\.operation.namesService)
         && (plan.federation == nil || $0.apiServerZone == nil)
     }
-    // Clients that fail over may write to any cluster, so the regions of all clusters need keys.
-    let standby =
-      plan.loads.contains(where: \.failsOver) ? plan.groups.map { $0.members[0].region } : []
+    // Under a conflict rule, clients that fail over or name a cluster may write to any of them, so
+    // the regions of all clusters need keys.
+    let writesElsewhere =
+      plan.federation?.conflicts != nil
+      && loads.contains {
+        $0.failsOver || $0.group != nil && $0.mix.contains(where: \.operation.isWrite)
+      }
+    let standby = writesElsewhere ? plan.groups.map { $0.members[0].region } : []
     let regions = Set(loads.map(\.region) + standby).ordered()
     positions = homes.indices.map { regions.firstIndex(of: $0) }
     for scope in Self.kindsAndNamespaces(of: loads) {

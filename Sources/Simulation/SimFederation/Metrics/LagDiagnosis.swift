@@ -220,3 +220,9 @@ struct LagDiagnosis: Sendable {
     }
   }
 }
+
+extension LagCause {
+  /// Whether a mirror that nothing holds up has this cause, so that it cannot explain a change
+  /// which the mirror has already passed.
+  var isOfWorkingMirror: Bool { self == .transit || self == .writeRoundTrips }
+}

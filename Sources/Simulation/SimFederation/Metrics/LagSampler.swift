@@ -80,7 +80,7 @@ public struct LagSampler: Sendable {
         from: ReplicaID(link.origin), at: ReplicaID(link.importer))
       guard count > 0 else { continue }
       let cause = diagnosis.lagCause(on: link, transport, engine)
-      let lost = cause == .transit ? skipped[link] ?? 0 : 0
+      let lost = cause.isOfWorkingMirror ? skipped[link] ?? 0 : 0
       add(lost, .skipped, from: link.origin, to: link.importer)
       let deferred = shared?.deferredCount(from: link.origin, in: link.importer) ?? 0
       add(deferred, .clockAhead, from: link.origin, to: link.importer)
