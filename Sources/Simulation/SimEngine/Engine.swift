@@ -32,6 +32,7 @@ public struct Engine {
   public internal(set) var digest: RunDigest = RunDigest()
 
   public internal(set) var network: Network
+  public internal(set) var connections: ConnectionTable = ConnectionTable()
   public internal(set) var traffic: TrafficCounters
   /// Whether each region is currently lost, with everything in it.
   public internal(set) var lostRegions: [Bool]
@@ -50,7 +51,6 @@ public struct Engine {
   @usableFromInline let emitted: ObservationBuffer = ObservationBuffer()
   var agenda: Agenda<QueuedEvent>
   var packets: PacketPool = PacketPool()
-  var connections: ContiguousArray<HostedConnection> = []
   var proposals: Slab<(command: Command, request: MemberRequestID)> = Slab()
   var networkFaults: NetworkFaults = NetworkFaults()
   /// The number of initial members that have not yet applied an entry.

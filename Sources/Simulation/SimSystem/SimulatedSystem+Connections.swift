@@ -7,9 +7,9 @@ extension SimulatedSystem {
     switch event {
     case .dialTimer(let id): if context.fireDialTimer(of: id) { useNewConnection(of: id) }
     case .goAway(let id, let generation):
-      if context.isCurrent(id, generation: generation) { context.redial(id) }
+      if context.clients.isCurrent(id, generation: generation) { context.redial(id) }
     case .closed(let id, let generation):
-      guard context.isCurrent(id, generation: generation) else { return }
+      guard context.clients.isCurrent(id, generation: generation) else { return }
       context.redial(id)
       endConnection(of: id, with: .reset, losesResponses: false)
     case .reset(let id):

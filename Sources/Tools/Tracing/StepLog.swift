@@ -123,7 +123,7 @@ final class StepLog {
   func splitOffStall(of connection: ConnectionID, from message: TracedStep) {
     precondition(steps.last === message, "the message is not the latest step")
     message.followsTimeout = run.engine.isRecovering(connection)
-    let stall = run.engine.lastStall(of: connection)
+    let stall = run.engine.connections[connection].lastStall
     let released = stall.upperBound.nanoseconds
     guard stall.contains(SimTime(nanoseconds: message.start)), released <= now,
       let lane = message.step.shape.lanes.first
@@ -249,7 +249,7 @@ final class StepLog {
     else { return 0 }
     let overlaps = [false, true].map { ofAppends -> Int64 in
       let stream = run.engine.stream(from: leader, to: member, ofAppends: ofAppends)
-      let stall = run.engine.lastStall(of: stream)
+      let stall = run.engine.connections[stream].lastStall
       let start = max(stall.lowerBound.nanoseconds, elected.nanoseconds, period.lowerBound)
       return min(stall.upperBound.nanoseconds, period.upperBound) - start
     }

@@ -121,25 +121,17 @@ extension ClientContext {
 
   // MARK: Closing
 
-  /// Returns whether the client has not closed the connection of this `generation`.
-  public func isCurrent(_ id: SubchannelID, generation: UInt32) -> Bool {
-    clients[id].generation == generation
-  }
-
   /// Returns whether the client still has a connection that cannot carry a message now.
   public func hasBrokenConnection(_ id: SubchannelID) -> Bool {
     clients[id].status == .halfOpen
-      || clients[id].status == .open && !engine.isFlowing(clients[id].connection)
+      || clients[id].status == .open && !engine.connections[clients[id].connection].isFlowing
   }
 
   /// Closes the client's side of a connection. Returns the operations that were using it.
   @discardableResult public mutating func closeConnection(of id: SubchannelID) -> [OperationID] {
     engine.close(clients[id].connection)
     heldWrites = heldWrites.filter { $0.value.operation.subchannel != id }
-    if clients[id.client].keepsConnections {
-      clients[id].generation += 1
-      (clients[id].status, clients[id].streamCount, clients[id].plannedClose) = (.closed, 0, nil)
-    }
+    if clients[id.client].keepsConnections { clients[id].close() }
     return operationsInFlight(of: id.client).filter {
       operations[$0].contactedMember == id.member && !operations[$0].isWaitingForConnection
     }

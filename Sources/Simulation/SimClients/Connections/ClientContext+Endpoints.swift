@@ -40,6 +40,16 @@ extension ClientContext {
     return leader
   }
 
+  /// Opens a stream to the next endpoint of `client`. Returns nil if no connection is ready. A
+  /// learner refuses streams, so the client passes over it if it can.
+  public mutating func openStream(of client: ClientIndex) -> ClientStream? {
+    guard var member = nextReadyEndpoint(of: client) else { return nil }
+    for _ in clients[client].endpoints.members where engine.members[member].node.isLearner {
+      member = readyEndpoint(of: client, after: member) ?? member
+    }
+    return clients.openStream(on: SubchannelID(client, member))
+  }
+
   /// Returns whether the policy of the client would move `stream` to another member.
   public mutating func shouldMove(_ stream: ClientStream) -> Bool {
     let (client, member) = (stream.subchannel.client, stream.member)
@@ -79,7 +89,7 @@ extension ClientContext {
   /// Returns whether `member` serves, and the network lets `client` reach it.
   public func canConnect(_ client: ClientIndex, to member: MemberIndex) -> Bool {
     engine.isServing(member) && !engine.isCut(clients[client][member].path)
-      && !engine.isStalled(clients[client][member].connection)
+      && !engine.connections[clients[client][member].connection].isStalled
   }
 
   /// Makes `client` avoid `member` after a failed request, if its policy finds the member unusable.

@@ -47,7 +47,7 @@ extension ClientContext {
       arrival: RequestEvent.heldRequestArrived(attempt))
     if isHeld, operations[id].kind.changesObjects {
       heldWrites[id] = HeldWrite(operation: operations[id])
-    } else if !isHeld, let time = engine.nextRetransmission(of: connection) {
+    } else if !isHeld, let time = engine.connections[connection].nextRetransmission {
       schedule(RequestEvent.connectionRetried(attempt), for: load, at: time)
     }
   }
@@ -124,7 +124,7 @@ extension ClientContext {
   func measureRetransmissionWait(of operation: Operation) {
     guard operation.isMeasured, !operation.kind.namesService else { return }
     let connection = clients[operation.subchannel].connection
-    var wait = engine.timeStalled(connection, since: operation.intended)
+    var wait = engine.connections[connection].timeStalled(from: operation.intended, to: now)
     if !operation.kind.isSerializableRead {
       wait = max(wait, engine.timeStalled(operation.member, since: operation.intended))
     }

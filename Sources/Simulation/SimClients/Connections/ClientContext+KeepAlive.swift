@@ -5,51 +5,34 @@ import FedsimSimKernel
 
 // How clients detect and close a connection that does not respond.
 extension ClientContext {
-  /// The time after which a client with keepalives closes a connection whose host acknowledges no
-  /// data. gRPC makes the ping timeout, 10 s in an API server, the socket's TCP_USER_TIMEOUT
-  /// (grpc-go, internal/transport/http2_client.go).
-  private static let acknowledgmentTimeout: SimDuration = .seconds(10)
-  /// A longer `keepAlive` stands for TCP's own timeout in a client that sends no pings.
-  private static let longestKeepAlive: SimDuration = .seconds(60)
-
   /// Starts or cancels the keepalive timeouts of all connections after a fault has begun or ended.
   public mutating func updateKeepAliveTimeouts() {
-    for client in clients.indices where clients[client].keepAlive != nil {
+    for client in clients.indices {
       for member in loads[clients[client].load].members
       where clients[client][member].status != .closed {
         let id = SubchannelID(client, member)
         if engine.runtimes[member].isPaused || isBlocked(id) {
           startPingTimeout(of: id)
         } else {
-          clients[id].plannedClose = nil
+          clients[id].keepAlive.cancel()
         }
       }
     }
   }
 
-  /// Returns the silence after which `client` sends a ping; nil if it sends none. It waits for the
-  /// response for the rest of its `keepAlive`.
-  public func pingInterval(of client: ClientIndex) -> SimDuration? {
-    guard let keepAlive = clients[client].keepAlive, keepAlive <= Self.longestKeepAlive else {
-      return nil
-    }
-    return keepAlive - min(Self.acknowledgmentTimeout, keepAlive / 2)
-  }
-
-  /// Limits the wait on a connection that is silent from now on. The time counts from the last
-  /// response, which on an idle connection was that to a ping.
+  /// Limits the wait on a connection that is silent from now on.
   public mutating func startPingTimeout(of id: SubchannelID) {
-    guard var timeout = clients[id.client].keepAlive else { return }
-    if let last = clients[id].lastReceived, let interval = pingInterval(of: id.client) {
-      timeout = timeout - SimDuration(nanoseconds: (now - last).nanoseconds % interval.nanoseconds)
-    }
-    planClose(of: id, after: timeout, isPing: true)
+    recordResumption(of: id)
+    guard let time = clients[id].keepAlive.awaitPing(at: engine.now) else { return }
+    schedule(.keepAliveTimeout(id), of: id, at: time)
   }
 
   /// Limits the wait for the acknowledgment of a request that could not be sent.
   public mutating func startAcknowledgmentTimeout(of id: SubchannelID) {
-    guard pingInterval(of: id.client) != nil, isBlocked(id) else { return }
-    planClose(of: id, after: Self.acknowledgmentTimeout, isPing: false)
+    guard isBlocked(id) else { return }
+    recordResumption(of: id)
+    guard let time = clients[id].keepAlive.awaitAcknowledgment(at: engine.now) else { return }
+    schedule(.keepAliveTimeout(id), of: id, at: time)
   }
 
   /// Returns whether the member's host acknowledges nothing on the connection.
@@ -57,31 +40,25 @@ extension ClientContext {
     engine.isCut(clients[id].path) || hasBrokenConnection(id)
   }
 
-  /// Closes the connection after `timeout`, unless it closes earlier or the member responds again.
-  private mutating func planClose(of id: SubchannelID, after timeout: SimDuration, isPing: Bool) {
-    guard now + timeout < closingTime(of: id) ?? .distantFuture else { return }
-    clients[id].plannedClose = (now + timeout, now, isPing)
-    schedule(.keepAliveTimeout(id), of: id, at: now + timeout)
-  }
-
-  /// Returns when the connection closes; nil if no timeout has begun since the member last
-  /// answered a retransmission.
-  private func closingTime(of id: SubchannelID) -> SimTime? {
-    guard let close = clients[id].plannedClose else { return nil }
-    let hasResumed = engine.lastResumption(of: clients[id].connection) > close.since
-    return hasResumed && !engine.runtimes[id.member].isPaused ? nil : close.time
+  /// Ends the timeouts that began before the member last answered a retransmission.
+  private mutating func recordResumption(of id: SubchannelID) {
+    guard !engine.runtimes[id.member].isPaused else { return }
+    let time = engine.connections[clients[id].connection].lastResumption
+    clients[id].keepAlive.recordResponse(at: time)
   }
 
   /// Returns whether the member is unresponsive, but the client's keepalive has not yet timed out.
-  func isKeepAlivePending(_ id: SubchannelID) -> Bool {
-    closingTime(of: id).map { now < $0 } ?? false
+  mutating func isKeepAlivePending(_ id: SubchannelID) -> Bool {
+    recordResumption(of: id)
+    return clients[id].keepAlive.plannedClose.map { now < $0.time } ?? false
   }
 
   /// Returns whether the client gives up the connection now, and counts a ping that has timed out.
-  public func fireKeepAliveTimeout(of id: SubchannelID) -> Bool {
-    guard closingTime(of: id) == now else { return false }
+  public mutating func fireKeepAliveTimeout(of id: SubchannelID) -> Bool {
+    recordResumption(of: id)
+    guard let close = clients[id].keepAlive.plannedClose, close.time == now else { return false }
     let load = clients[id.client].load
-    if clients[id].plannedClose?.isPing == true, loads[load].plan.keepAlive != nil {
+    if close.isPing, loads[load].plan.keepAlive != nil {
       count(.keepAliveTimeouts, of: load, by: 1)
     }
     return true
@@ -91,10 +68,10 @@ extension ClientContext {
   /// without `keepAlive` is assumed to detect that with its first timeout.
   public func findsConnectionDead(_ operation: OperationID) -> Bool {
     let id = operations[operation].subchannel
-    guard clients[id.client].keepAlive == nil, !operations[operation].kind.namesService else {
+    guard clients[id].keepAlive.limit == nil, !operations[operation].kind.namesService else {
       return false
     }
     return clients[id.client].keepsConnections
-      ? clients[id].status == .halfOpen : engine.isHalfOpen(clients[id].connection)
+      ? clients[id].status == .halfOpen : engine.connections[clients[id].connection].isHalfOpen
   }
 }

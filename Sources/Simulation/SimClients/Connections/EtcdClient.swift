@@ -14,53 +14,11 @@ extension LoadIndex {
   @inlinable public var client: ClientIndex { ClientIndex(number) }
 }
 
-/// Identifies the subchannel from one client to one member.
-public struct SubchannelID: Hashable, Sendable, BitwiseCopyable {
-  private let clientNumber: Int32
-  private let memberNumber: Int32
-
-  public init(_ client: ClientIndex, _ member: MemberIndex) {
-    (clientNumber, memberNumber) = (Int32(client.number), Int32(member.number))
-  }
-
-  public var client: ClientIndex { ClientIndex(Int(clientNumber)) }
-  public var member: MemberIndex { MemberIndex(Int(memberNumber)) }
-}
-
-/// A client's one connection to a member, which all its requests and streams share, and the dialer
-/// that replaces it. gRPC calls this a subchannel.
-public struct Subchannel: Sendable {
-  enum Status: Sendable {
-    case closed, open
-    /// The member has closed the connection or has died, and the client does not know that yet.
-    case halfOpen
-  }
-
-  public let path: RoundTripPath
-  public let connection: ConnectionID
-  var dialer: Dialer
-  /// While a member stops gracefully, the connection is still open and the dialer is at work.
-  var status: Status
-  /// The number of connections that have ended, which identifies the current one.
-  var generation: UInt32 = 0
-  var streamCount: Int = 0
-  /// When the client closes the connection unless the member responds, and since when it waits.
-  var plannedClose: (time: SimTime, since: SimTime, isPing: Bool)?
-  /// The time at which a watcher last heard from the member; nil on a connection that is never
-  /// idle.
-  public var lastReceived: SimTime?
-
-  /// Whether the client sends new requests on the connection.
-  public var isReady: Bool { dialer.state == .ready }
-}
-
 /// One instance of clientv3.
 public struct EtcdClient: Sendable {
   public let load: LoadIndex
   /// False for the clients of steps and of lookups, which connect anew for each request.
   let keepsConnections: Bool
-  /// The time in which it detects a dead connection; nil if its first timeout does that.
-  let keepAlive: SimDuration?
   public var endpoints: Endpoints<MemberIndex>
   /// The time since which none of its connections has been ready; nil while one is.
   public internal(set) var disconnectedSince: SimTime?
@@ -79,7 +37,7 @@ public struct EtcdClient: Sendable {
     keepsConnections =
       !load.plan.isClientOfSteps && !load.plan.mix.allSatisfy(\.operation.namesService)
     // A watch has no timeout, so it gets the pings of an API server (storagebackend/factory).
-    keepAlive = load.plan.keepAlive ?? (isWatcher ? .seconds(40) : nil)
+    let keepAlive = KeepAlive(limit: load.plan.keepAlive ?? (isWatcher ? .seconds(40) : nil))
     turns = Draws(seed: engine.seed, .think, station.key, 3)
     if keepsConnections, !isWatcher { shuffleTurn() }
     let used = endpoints.knownMembers + load.nameServers.dropFirst().flatMap(\.endpoints.members)
@@ -95,7 +53,8 @@ public struct EtcdClient: Sendable {
       let dialer = Dialer(isReady: isOpen, backsOff: !load.plan.hasHealthCheck, jitter: jitter)
       subchannels.append(
         Subchannel(
-          path: path, connection: connection, dialer: dialer, status: isOpen ? .open : .closed))
+          path: path, connection: connection, dialer: dialer, status: isOpen ? .open : .closed,
+          keepAlive: keepAlive))
     }
   }
 
@@ -117,13 +76,6 @@ public struct EtcdClient: Sendable {
   /// state (balancer/endpointsharding).
   mutating func shuffleTurn() {
     endpoints.skip(Int(turns.below(UInt64(endpoints.members.count))))
-  }
-}
-
-extension IndexedTable<ClientIndex, EtcdClient> {
-  public subscript(id: SubchannelID) -> Subchannel {
-    @_transparent _read { yield self[id.client][id.member] }
-    @_transparent _modify { yield &self[id.client][id.member] }
   }
 }
 

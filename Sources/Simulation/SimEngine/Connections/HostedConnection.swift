@@ -24,7 +24,7 @@ struct HeldMessage: Sendable {
 }
 
 /// A connection to a member, with its place in the network.
-struct HostedConnection: Sendable {
+public struct HostedConnection: Sendable {
   typealias TCP = TCPConnection<HeldMessage>
 
   var tcp: TCP
@@ -56,9 +56,31 @@ struct HostedConnection: Sendable {
   }
 }
 
-extension ContiguousArray<HostedConnection> {
-  subscript(id: ConnectionID) -> HostedConnection {
-    @_transparent _read { yield self[Int(id.index)] }
-    @_transparent _modify { yield &self[Int(id.index)] }
+extension HostedConnection {
+  /// Whether a message can leave at once.
+  public var isFlowing: Bool { tcp.isFlowing }
+
+  /// Whether the connection waits for a retransmission.
+  public var isStalled: Bool { tcp.isStalled }
+
+  /// Whether it does so although packets could pass again.
+  public var isBackingOff: Bool { tcp.isStalled && !tcp.isCut }
+
+  /// Whether the member's process has died without the client's knowledge.
+  public var isHalfOpen: Bool { tcp.isHalfOpen }
+
+  /// The time of the next retransmission; nil unless the connection is stalled.
+  public var nextRetransmission: SimTime? { isStalled ? tcp.deadline : nil }
+
+  /// The latest period in which the connection was stalled. A current one ends in the distant
+  /// future.
+  public var lastStall: Range<SimTime> { tcp.lastStall }
+
+  /// The latest time at which the connection began to flow after a stall; zero for never.
+  public var lastResumption: SimTime { tcp.lastResumption }
+
+  /// Returns how much of the latest stall lies between `start` and `end`.
+  public func timeStalled(from start: SimTime, to end: SimTime) -> SimDuration {
+    max(.zero, min(lastStall.upperBound, end) - max(lastStall.lowerBound, start))
   }
 }

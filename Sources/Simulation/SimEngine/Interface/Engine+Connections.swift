@@ -10,7 +10,9 @@ extension Engine {
     onReset: some EventPayload, for actor: ActorID
   ) -> ConnectionID {
     let isReliable = isAlwaysReliable || network.isReliable(paths)
-    let id = addConnection(over: paths, from: nil, to: member, isReliable: isReliable, .init())
+    let id = connections.add(
+      over: paths, from: nil, to: member, isReliable: isReliable, .init(), network)
+    updateCut(of: id)
     connections[id].onReset = (OwnerEvent(onReset), actor)
     return id
   }
@@ -45,44 +47,12 @@ extension Engine {
 
   /// Ends the connection, which loses what it holds.
   public mutating func close(_ id: ConnectionID) {
-    let lost = update(id) { tcp, now in tcp.close(at: now) }
-    discard(lost, of: id)
+    connections.close(id, &network, at: now)
+    carryOutConnectionEffects()
   }
-
-  /// Returns whether a message on the connection can leave at once.
-  public func isFlowing(_ id: ConnectionID) -> Bool { connections[id].tcp.isFlowing }
-
-  /// Returns whether the connection waits for a retransmission.
-  public func isStalled(_ id: ConnectionID) -> Bool { connections[id].tcp.isStalled }
-
-  /// Returns whether it does so although packets could pass again.
-  public func isBackingOff(_ id: ConnectionID) -> Bool {
-    connections[id].tcp.isStalled && !connections[id].tcp.isCut
-  }
-
-  /// Returns whether the member's process has died without the client's knowledge.
-  public func isHalfOpen(_ id: ConnectionID) -> Bool { connections[id].tcp.isHalfOpen }
 
   /// Returns whether its congestion window is still recovering from a retransmission timeout.
   public func isRecovering(_ id: ConnectionID) -> Bool {
     connections[id].dataPaths.contains { network.streams[Int($0.index)].afterTimeout != nil }
   }
-
-  /// Returns the time of the next retransmission; nil unless the connection is stalled.
-  public func nextRetransmission(of id: ConnectionID) -> SimTime? {
-    isStalled(id) ? connections[id].tcp.deadline : nil
-  }
-
-  /// Returns the latest period in which the connection was stalled. A current one ends in the
-  /// distant future.
-  public func lastStall(of id: ConnectionID) -> Range<SimTime> { connections[id].tcp.lastStall }
-
-  /// Returns how much of that period lies between `start` and now.
-  public func timeStalled(_ id: ConnectionID, since start: SimTime) -> SimDuration {
-    let stall = lastStall(of: id)
-    return max(.zero, min(stall.upperBound, now) - max(stall.lowerBound, start))
-  }
-
-  /// Returns the latest time at which the connection began to flow after a stall; zero for never.
-  public func lastResumption(of id: ConnectionID) -> SimTime { connections[id].tcp.lastResumption }
 }

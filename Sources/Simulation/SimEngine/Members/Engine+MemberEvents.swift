@@ -56,7 +56,9 @@ extension Engine {
     switch event {
     case .packetArrived(let slot): receivePacket(slot, at: member)
     case .packetProcessed(let slot): deliverPacket(slot, to: member)
-    case .connectionTimer(let id): fireTimer(of: id)
+    case .connectionTimer(let id):
+      connections.fireTimer(of: id, &network, at: now)
+      carryOutConnectionEffects()
     case .compaction: compact(cluster(of: member))
     case .databaseOpened: if finishStarting(member) { return .memberStarted(member) }
     case .proposal(let slot):

@@ -30,7 +30,7 @@ extension Engine {
     guard let old = groups[cluster].leader, isRunning(old), !groups[cluster].plan.checkQuorum else {
       return nil
     }
-    let allFollow = connected.allSatisfy { isFlowing(stream(from: old, to: $0)) }
+    let allFollow = connected.allSatisfy { connections[stream(from: old, to: $0)].isFlowing }
     return allFollow ? .staleLeader : nil
   }
 
@@ -49,15 +49,15 @@ extension Engine {
   private func isConnected(_ peer: MemberIndex, to member: MemberIndex) -> Bool {
     guard peer != member else { return true }
     return reaches(peer, from: member)
-      && !isBackingOff(stream(from: member, to: peer))
-      && !isBackingOff(stream(from: peer, to: member))
+      && !connections[stream(from: member, to: peer)].isBackingOff
+      && !connections[stream(from: peer, to: member)].isBackingOff
   }
 
   /// Returns whether `leader` is connected to `peer`, and its stream of appends works too.
   private func isReplicating(to peer: MemberIndex, from leader: MemberIndex) -> Bool {
     guard peer != leader else { return true }
     return isConnected(peer, to: leader)
-      && !isBackingOff(stream(from: leader, to: peer, ofAppends: true))
+      && !connections[stream(from: leader, to: peer, ofAppends: true)].isBackingOff
   }
 
   /// Returns whether the log of `candidate` is at least as new as that of `voter` (Raft §5.4.1).

@@ -18,9 +18,9 @@ extension Engine {
         let back = runtimes[peer].toPeer[self.position(of: member)]
         for ofAppends in [false, true] {
           let out = (ofAppends ? runtimes[member].appendsToPeer : runtimes[member].toPeer)[position]
-          _ = addConnection(
+          _ = connections.add(
             over: (out, back), from: member, to: peer, isReliable: network.isReliable((out, back)),
-            group.plan.streamSettings(ofAppends: ofAppends))
+            group.plan.streamSettings(ofAppends: ofAppends), network)
         }
       }
     }
@@ -45,7 +45,7 @@ extension Engine {
         stream(from: follower, to: leader), stream(from: leader, to: follower),
         stream(from: leader, to: follower, ofAppends: true),
       ]
-      return streams.map { timeStalled($0, since: start) }.max() ?? .zero
+      return streams.map { connections[$0].timeStalled(from: start, to: now) }.max() ?? .zero
     }
     let untilQuorum = group.members.map(wait).filter { limit in
       hasQuorum(leader) { isRunning($0) && wait(for: $0) <= limit }

@@ -109,10 +109,10 @@ extension ClientContext {
   private func stageOfConnection(from client: ClientIndex, to member: MemberIndex) -> DowntimeStage?
   {
     let connection = clients[client][member].connection
-    guard engine.isStalled(connection), engine.isServing(member),
+    guard engine.connections[connection].isStalled, engine.isServing(member),
       !engine.isCut(clients[client][member].path)
     else { return nil }
-    return engine.isBackingOff(connection) ? .clientRetransmission : .slowRequests
+    return engine.connections[connection].isBackingOff ? .clientRetransmission : .slowRequests
   }
 
   /// Returns what keeps `member` from following `leader`; nil if it does.

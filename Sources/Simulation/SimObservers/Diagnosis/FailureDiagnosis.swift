@@ -84,7 +84,9 @@ struct FailureDiagnosis: Sendable {
       for member in context.clients[load.client].endpoints.members {
         if context.engine.isCut(context.clients[load.client][member].path) {
           lastCut[Route(load: load, member: member)] = context.now
-        } else if context.engine.isBackingOff(context.clients[load.client][member].connection) {
+        } else if context.engine.connections[context.clients[load.client][member].connection]
+          .isBackingOff
+        {
           lastBackoff[Route(load: load, member: member)] = context.now
         }
       }

@@ -28,14 +28,15 @@ extension HostedCluster {
     let since = isLeaderless ? watches[server].leaderlessSince ?? now : nil
     watches[server].leaderlessSince = since
     let hasEnded =
-      !context.isOpen(watches[server].stream) || now - (since ?? now) >= Self.timeToFindLeader
+      !context.clients.isOpen(watches[server].stream)
+      || now - (since ?? now) >= Self.timeToFindLeader
     if hasEnded,
       let next = context.clients[client].endpoints.firstKnown(where: {
         context.clients[client][$0].isReady && !context.isUnusable($0, for: client)
       })
     {
-      context.close(watches[server].stream)
-      watches[server].stream = context.openStream(on: SubchannelID(client, next))
+      context.clients.close(watches[server].stream)
+      watches[server].stream = context.clients.openStream(on: SubchannelID(client, next))
       watches[server].leaderlessSince = nil
     }
     if !context.isUnusable(watches[server].member, for: client) {
@@ -46,7 +47,9 @@ extension HostedCluster {
   mutating func sendWatchEvents(to server: Int, bytes: Int, _ context: inout ClientContext) {
     let stream = watches[server].stream
     let revision = context.engine.members[stream.member].store.revision
-    guard revision > watches[server].sentRevision, context.isEstablished(stream) else { return }
+    guard revision > watches[server].sentRevision, context.clients.isEstablished(stream) else {
+      return
+    }
     let connection = context.clients[stream.subchannel].connection
     let size = Engine.frameBytes + bytes
     let update = KubernetesClients.Event.Kind.cacheUpdate(

@@ -100,7 +100,7 @@ struct HostedCluster: Sendable {
     machines = plan.machines(of: etcd.plan) + plan.restoredMachines
     watches = zip(loads, machines).map { load, position in
       let local = SubchannelID(load.client, etcd.member(at: position))
-      return EtcdWatch(stream: context.openStream(on: local), sentRevision: revision)
+      return EtcdWatch(stream: context.clients.openStream(on: local), sentRevision: revision)
     }
     let objects = model.objects
     initialObjects =

@@ -112,7 +112,7 @@ struct LeaseClients: ClientKind {
       servers.handleCrash(of: member, &context.engine)
     case .connectionChanged(let client):
       for holder in holdersByClient[client] ?? [] {
-        if let stream = holders[holder].stream, !context.isOpen(stream) {
+        if let stream = holders[holder].stream, !context.clients.isOpen(stream) {
           failStream(of: holder, &context)
         }
       }
@@ -312,7 +312,9 @@ struct LeaseClients: ClientKind {
   private mutating func sendKeepAlive(
     _ id: OperationID, of holder: Int, _ context: inout ClientContext
   ) {
-    if let stream = holders[holder].stream, !context.isOpen(stream) || context.shouldMove(stream) {
+    if let stream = holders[holder].stream,
+      !context.clients.isOpen(stream) || context.shouldMove(stream)
+    {
       holders[holder].closeStream(&context)
     }
     guard let stream = holders[holder].stream ?? context.openStream(of: holders[holder].client)

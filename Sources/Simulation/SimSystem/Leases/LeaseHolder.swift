@@ -53,7 +53,7 @@ struct LeaseHolder: Sendable {
 
   mutating func closeStream(_ context: inout ClientContext) {
     guard let stream = stream.take() else { return }
-    context.close(stream)
+    context.clients.close(stream)
     (streamNumber, isStreamNew) = (streamNumber + 1, true)
   }
 }

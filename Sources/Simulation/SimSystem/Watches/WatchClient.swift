@@ -93,10 +93,10 @@ struct WatchClient: Sendable {
   /// Records that a response has arrived, which postpones the next keepalive ping.
   mutating func recordResponse(_ context: inout ClientContext) {
     var time = context.now
-    if !hasReceived, let interval = context.pingInterval(of: client) {
+    if !hasReceived, let interval = context.clients[subchannel].keepAlive.pingInterval {
       time = time - phases.phase(ofTimer: 0, below: interval)
     }
-    (context.clients[subchannel].lastReceived, hasReceived) = (time, true)
+    (context.clients[subchannel].keepAlive.lastReceived, hasReceived) = (time, true)
   }
 
   /// Returns the time until the first progress notification of the first watch.

@@ -107,7 +107,8 @@ struct WatchClients: ClientKind {
     case .memberCrashed(let member, _): dropStreams(at: member)
     case .connectionChanged(let etcdClient):
       guard let client = watchers[etcdClient] else { return }
-      let hasEnded = clients[client].attempt.clientStream.map { !context.isOpen($0) } ?? false
+      let hasEnded =
+        clients[client].attempt.clientStream.map { !context.clients.isOpen($0) } ?? false
       guard hasEnded || clients[client].attempt.isWaitingForConnection else { return }
       endAttempt(of: client, &context)
       connect(client, &context)
@@ -204,7 +205,7 @@ struct WatchClients: ClientKind {
   /// Discards the stream of `client` on both sides.
   private mutating func endAttempt(of client: Int, _ context: inout ClientContext) {
     closeStream(of: client, &context.engine)
-    if let stream = clients[client].attempt.clientStream { context.close(stream) }
+    if let stream = clients[client].attempt.clientStream { context.clients.close(stream) }
     clients[client].attempt = WatchClient.Attempt(number: clients[client].attempt.number + 1)
   }
 

@@ -210,7 +210,8 @@ final class ReadPath: RaftPath {
       guard let askedMember = askedMember ?? unhandled?.member else {
         return "\(name) knows no leader to ask for the read index."
       }
-      let isHeld = log.run.engine.isStalled(log.run.engine.stream(from: server, to: askedMember))
+      let isHeld = log.run.engine.connections[log.run.engine.stream(from: server, to: askedMember)]
+        .isStalled
       return "\(name) asks \(log.name(of: askedMember)) for the read index, "
         + (isHeld ? "but that waits for TCP's next retransmission." : "and no leader handles that.")
     }

@@ -184,8 +184,9 @@ final class RequestTracer {
   /// Returns whether the connection of `attempt` lives, and has been stalled since `time`.
   func isStalled(_ attempt: Attempt, since time: Int64) -> Bool {
     let connection = attempt.connection
-    return log.run.engine.isStalled(connection) && !log.run.engine.isHalfOpen(connection)
-      && log.run.engine.lastStall(of: connection).contains(SimTime(nanoseconds: time))
+    return log.run.engine.connections[connection].isStalled
+      && !log.run.engine.connections[connection].isHalfOpen
+      && log.run.engine.connections[connection].lastStall.contains(SimTime(nanoseconds: time))
   }
 
   /// Adds the steps that say how the current attempt has ended, if it was without success.
