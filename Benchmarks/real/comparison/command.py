@@ -45,6 +45,9 @@ def _parse_arguments() -> argparse.Namespace:
         "--save", type=Path, metavar="FOLDER", help="add each real run to a case in this folder"
     )
     parser.add_argument(
+        "--logs", type=Path, metavar="FOLDER", help="keep each real run's logs and requests here"
+    )
+    parser.add_argument(
         "--fedsim",
         metavar="PROGRAM",
         help="the program to judge (default: this checkout's release build, or else on the path)",
@@ -52,6 +55,8 @@ def _parse_arguments() -> argparse.Namespace:
     arguments = parser.parse_intermixed_args()
     if not arguments.scenarios and not arguments.saved:
         parser.error("name a scenario, or use --saved")
+    if arguments.saved and arguments.logs:
+        parser.error("--logs needs a real run, and --saved makes none")
     return arguments
 
 
@@ -63,7 +68,7 @@ def main() -> int:
         fedsim = Fedsim(arguments.fedsim)
         if arguments.saved:
             return compare_saved(arguments.scenarios or [str(cases.SHIPPED)], fedsim)
-        return compare_live(arguments.scenarios, arguments.save, fedsim)
+        return compare_live(arguments.scenarios, arguments.save, arguments.logs, fedsim)
     except Failure as failure:
         print(f"error: {failure}", file=sys.stderr)
         return failure.exit_code

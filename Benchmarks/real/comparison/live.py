@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from comparison import cases, report
+from comparison import cases, logs, report
 from comparison.fedsim import Fedsim
 from comparison.judgment import Row, Verdict, is_judged, judge
 from comparison.measurement import measure
@@ -16,7 +16,9 @@ from testbed import sandbox, tools
 UNDECIDED = 4
 
 
-def compare_live(sources: list[str], folder: Path | None, fedsim: Fedsim) -> int:
+def compare_live(
+    sources: list[str], folder: Path | None, log_folder: Path | None, fedsim: Fedsim
+) -> int:
     """Checks all scenarios before it runs the first. Returns the exit code."""
     documents = [read_document(source, fedsim) for source in sources]
     sandbox.require_root()
@@ -26,8 +28,10 @@ def compare_live(sources: list[str], folder: Path | None, fedsim: Fedsim) -> int
     if folder:
         for scenario in scenarios:
             _case(scenario, folder)
+    if log_folder:
+        logs.prepare(log_folder)
 
-    results = [_compare(scenario, folder, fedsim) for scenario in scenarios]
+    results = [_compare(scenario, folder, log_folder, fedsim) for scenario in scenarios]
     rows = [row for result in results for row in result]
     if len(scenarios) > 1:
         print(f"In all: {report.score(rows)}")
@@ -43,15 +47,21 @@ def _case(scenario: Scenario, folder: Path) -> cases.Case:
     return cases.prepare(path, scenario.original, scenario.version)
 
 
-def _compare(scenario: Scenario, folder: Path | None, fedsim: Fedsim) -> list[Row]:
+def _compare(
+    scenario: Scenario, folder: Path | None, log_folder: Path | None, fedsim: Fedsim
+) -> list[Row]:
     print(f"{scenario.name}: simulating {SEEDS} seeds", file=sys.stderr)
     predictions = predict(scenario, fedsim)
     print(f"{scenario.name}: starting etcd {scenario.version}", file=sys.stderr)
-    run = measure(sandbox.run(scenario.plan), scenario.plan)
+    record = sandbox.run(scenario.plan)
+    run = measure(record, scenario.plan)
     rows = judge(scenario.plan, predictions, [run])
     print(*report.describe(scenario, [run], rows), "", sep="\n", flush=True)
     if folder:
         case = _case(scenario, folder)
         case.runs.append(run)
         cases.write(case)
+    if log_folder:
+        kept = logs.keep(record, scenario.name, log_folder)
+        print(f"{scenario.name}: the logs and requests are in {kept}", file=sys.stderr)
     return rows

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from comparison import cases, report
+from comparison import cases, errors, report
 from comparison.fedsim import Fedsim
 from comparison.figures import figures_of
 from comparison.judgment import Row, Verdict, judge
@@ -23,6 +23,8 @@ def compare_saved(names: list[str], fedsim: Fedsim) -> int:
     if len(saved) > 1:
         for folder, rows in by_folder.items():
             print(f"In {folder}: {report.score(rows)}")
+            for line in errors.describe(rows):
+                print(f"  {line}")
     print(f"Misses that are not listed as known: {new_misses}")
     return 1 if new_misses else 0
 

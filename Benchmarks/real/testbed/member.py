@@ -93,8 +93,11 @@ class Member:
         lines = self._log_lines() or ["It printed nothing."]
         return lines[-1] if lines[0].startswith("{") else lines[0]
 
+    def log(self) -> str:
+        return self._log.read_text(errors="replace")
+
     def _log_lines(self) -> list[str]:
-        return self._log.read_text(errors="replace").split("\n")[:-1]
+        return self.log().split("\n")[:-1]
 
     def _send(self, number: signal.Signals) -> None:
         if self._process and self.is_running:

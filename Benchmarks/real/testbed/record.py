@@ -47,3 +47,6 @@ class Record:
     # By how many milliseconds timers and packets were late: the 90th percentile, and the maximum.
     late_p90_ms: float = 0
     late_max_ms: float = 0
+    # The Unix time of the start, and what each member has logged, by its name.
+    started: float = 0
+    logs: dict[str, str] = field(default_factory=dict)

@@ -75,11 +75,13 @@ async def _run(plan: Plan) -> Record:
     work += [operator.run(step, record, clock) for step in plan.steps]
     timers = await _supervise(asyncio.gather(*work), plan.duration, clock)
 
+    record.started = clock.zero
     packets_p90, packets_max = network.stop()
     record.late_p90_ms = max(timers.quantile_ms(0.9), packets_p90)
     record.late_max_ms = max(timers.quantile_ms(1), packets_max)
     for cluster in clusters:
         for host, member in cluster.members.items():
+            record.logs[host.name] = member.log()
             times = member.election_times()
             record.elections += [Election(moment - clock.zero, host.name) for moment in times]
     record.elections.sort(key=lambda election: election.time)

@@ -50,6 +50,12 @@ def prepare() -> str:
     return banner.split()[2]
 
 
+def _go() -> str:
+    """Returns the Go that came with the installed clientv3, which an older one cannot compile."""
+    installed = INSTALLED / "bin/go"
+    return str(installed) if installed.exists() else "go"
+
+
 def _build_client() -> None:
     libraries = [os.environ.get("GOPATH"), str(INSTALLED / "share/gocode"), "/usr/share/gocode"]
     environment = {
@@ -62,7 +68,7 @@ def _build_client() -> None:
     program = INSTALLED / "bin" / PROGRAM
     if not program.exists():
         print("Building the client, which takes a minute.", file=sys.stderr)
-    command = ["go", "build", "-o", str(program)]
+    command = [_go(), "build", "-o", str(program)]
     with tempfile.TemporaryDirectory() as scratch:
         environment["GOTMPDIR"] = scratch
         result = subprocess.run(

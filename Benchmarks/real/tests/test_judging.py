@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from comparison import cases
+from comparison import cases, errors, logs
 from comparison.fedsim import Fedsim
-from comparison.figures import Kind
-from comparison.judgment import Verdict, judge
+from comparison.figures import Figure, Kind
+from comparison.judgment import Row, Verdict, judge
 from comparison.measurement import measure
 from comparison.prediction import predict
 from comparison.tolerances import TOLERANCES, agrees
@@ -67,3 +67,18 @@ class JudgingTests(FolderTestCase):
             cases.write(case)
             self.assertEqual(cases.read(case.path), case)
             self.assertEqual(compare("--saved", str(self.folder)).returncode, status)
+
+    def test_errors_are_those_of_the_median_seed_in_judged_runs(self) -> None:
+        downtime = Figure(Kind.DOWNTIME, "b", "write")
+        real: list[float | None] = [10, 12.5, 20, 0, 1000]
+        verdicts = [Verdict.AGREES, Verdict.AGREES, Verdict.MISSES, Verdict.MISSES, Verdict.BUSY]
+        lines = list(errors.describe([Row(downtime, [1, 10, 99], real, verdicts)]))
+        self.assertEqual(lines, ["4 downtimes: median error 20%, p90 100%; 2 within 30% or 1 s"])
+
+    def test_kept_logs_count_from_the_start_and_replace_nothing(self) -> None:
+        line = '{"ts":"1970-01-01T00:01:42.500Z"}'
+        record = Record([Request("b", "put", 1)], started=100, logs={"etcd/a": f"{line}\npanic\n"})
+        folders = [logs.keep(record, "test", self.folder) for _ in range(2)]
+        self.assertEqual([folder.name for folder in folders], ["test-1", "test-2"])
+        self.assertEqual((folders[1] / "etcd-a.log").read_text(), f"2.500 {line}\npanic\n")
+        self.assertIn("b,put,1,,False", (folders[1] / "requests.csv").read_text())
