@@ -32,12 +32,14 @@ extension ClientContext {
   }
 
   /// Returns the leader, if the policy of `client` follows it and it is within reach.
-  @inline(__always) private func followedLeader(of client: ClientIndex) -> MemberIndex? {
-    let load = clients[client].load
-    guard loads[load].plan.memberChoice == .leader,
-      let leader = engine.groups[loads[load].cluster].leader, canConnect(client, to: leader)
-    else { return nil }
-    return leader
+  @inline(__always) private mutating func followedLeader(of client: ClientIndex) -> MemberIndex? {
+    loads[clients[client].load].plan.memberChoice == .leader ? reachableLeader(for: client) : nil
+  }
+
+  /// It is mutating only to avoid a copy of `self`.
+  @inline(never) private mutating func reachableLeader(for client: ClientIndex) -> MemberIndex? {
+    let leader = engine.groups[loads[clients[client].load].cluster].leader
+    return leader.flatMap { canConnect(client, to: $0) ? $0 : nil }
   }
 
   /// Opens a stream to the next endpoint of `client`. Returns nil if no connection is ready. A

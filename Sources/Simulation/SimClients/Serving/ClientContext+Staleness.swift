@@ -73,7 +73,10 @@ extension ClientContext {
   }
 
   /// Returns the version of `key` that a reader sees at `member`.
-  private func visibleVersion(of key: KeyID, at member: MemberIndex) -> Sighting {
+  @inline(__always) private mutating func visibleVersion(of key: KeyID, at member: MemberIndex)
+    -> Sighting
+  {
+    guard isFederated else { return .source(engine.members[member].store.revision) }
     let (store, cluster) = (engine.members[member].store, engine.cluster(of: member))
     return federation?.visibleVersion(of: key, in: store, of: cluster, engine.keys.catalogue)
       ?? .source(store.revision)
@@ -82,6 +85,7 @@ extension ClientContext {
   /// Returns what a read of `key` at `member` lacks now; nil if the ledger does not track it there.
   private mutating func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
     guard shouldHoldKey(key, at: member) else { return nil }
+    guard isFederated else { return readLedger(key, at: member) }
     if federation?.shared != nil {
       return federation?.stalenessOfSharedObject(key, at: member, engine)
     }
