@@ -1,4 +1,5 @@
 import FedsimKeyValue
+import FedsimSimKernel
 
 /// What the values in one etcd cluster mean: the latest version of each object, and the recent
 /// changes. Only API servers use it, and only for what a response of etcd has told them.
@@ -47,34 +48,5 @@ struct CommittedObjects: Sendable {
       forgotten = first
       _ = history.popFirst()
     }
-  }
-}
-
-/// A first-in, first-out queue whose elements keep their position, counted from the first ever.
-struct FIFOQueue<Element: Sendable>: Sendable {
-  private var elements: [Element] = []
-  private var head: Int = 0
-  /// The position of `elements[0]`.
-  private var offset: Int = 0
-
-  var count: Int { elements.count - head }
-  var isEmpty: Bool { count == 0 }
-  var first: Element? { isEmpty ? nil : elements[head] }
-  /// The position that the next element will have.
-  var endPosition: Int { offset + elements.count }
-
-  /// Returns the element at `position`, which must still be in the queue.
-  subscript(position: Int) -> Element { elements[position - offset] }
-
-  mutating func append(_ element: Element) { elements.append(element) }
-
-  mutating func popFirst() -> Element? {
-    guard let element = first else { return nil }
-    head += 1
-    if head * 2 >= elements.count {
-      elements.removeFirst(head)
-      (offset, head) = (offset + head, 0)
-    }
-    return element
   }
 }
