@@ -41,9 +41,9 @@ final class DeadPeerTests: XCTestCase {
     XCTAssertEqual(found, [.replicate, .probe, .probe])
   }
 
-  /// Nobody answers for a host that is gone: the connection breaks after five seconds of silence.
+  /// Nobody answers for a host that is gone: the stream breaks 5 s after its socket has filled.
   func testALostRegionIsSilent() throws {
-    let instants = [SimDuration.milliseconds(60), .seconds(4), .seconds(6)]
+    let instants = [SimDuration.milliseconds(60), .seconds(5), .seconds(8)]
     let found = try states(after: .regionLoss(region: 1), instants)
     XCTAssertEqual(found, [.replicate, .replicate, .probe])
   }

@@ -227,6 +227,9 @@ extension Member {
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     guard node.lead != .none, !leaderless.isEmpty || !heldProposals.isEmpty else { return }
+    // etcd's node offers its Ready while it takes these one by one (raft node.go, run), so the
+    // response to the new leader leaves before them.
+    guard toldLeader == node.lead || !options.server.isWhole else { return }
     let held = heldProposals
     heldProposals.removeAll()
     for message in held { take(message, at: now, books: &books) }

@@ -92,4 +92,8 @@ public struct EtcdVersion: Equatable, Sendable, CustomStringConvertible {
 
   /// Whether it skips that wait for a lease that it knows (the feature gate FastLeaseKeepAlive).
   package var hasFastKeepAlives: Bool { minor >= 7 }
+
+  /// The seconds between TCP's keepalive probes to a peer. From Go 1.23 on, with which etcd is
+  /// built since 3.5.19, a dialer's 30 s apply only to the first probe (Go's net/dial.go).
+  package var keepAliveProbeSeconds: Int64 { hasFix(since: [5: 19]) ? 15 : 30 }
 }

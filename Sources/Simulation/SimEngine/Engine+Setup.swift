@@ -42,7 +42,7 @@ extension Engine {
         of: group, number: groups.count - 1, in: plan)
     }
     boxedPlan = Indirect(wrappedValue: plan)
-    (self.seed, self.network) = (seed, network)
+    (self.seed, connections) = (seed, ConnectionTable(network: network))
     (self.groups, self.members, self.runtimes) = (groups, members, runtimes)
     let homes = plan.regions.indices.map {
       objectOwner ?? runtimes.nearestCluster(to: $0, in: plan)
@@ -53,7 +53,15 @@ extension Engine {
     lostRegions = plan.regions.map { _ in false }
     agenda = Agenda(actorCount: members.count + ownerActors)
     membersNotYetServing = plan.groups.reduce(0) { $0 + $1.members.count { !$0.joinsLater } }
-    openStreams()
+    for group in groups {
+      peers.addCluster(
+        isUp: group.members.map { members[$0].isUp }, version: group.plan.version,
+        dialTimeout: group.plan.peerDialTimeout, &connections
+      ) { writer, reader, ofAppends in
+        let member = group.member(at: writer)
+        return (ofAppends ? runtimes[member].appendsToPeer : runtimes[member].toPeer)[reader]
+      }
+    }
   }
 }
 

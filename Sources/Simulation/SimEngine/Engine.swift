@@ -17,7 +17,10 @@ import FedsimSimKernel
 public struct Engine {
   /// The bytes of TCP and transport headers that each packet adds to its message (assumed).
   public static let frameBytes: Int = 100
-  /// The bytes of a client request or response, not counting its value (assumed).
+  /// The bytes of a request to etcd or of its response, not counting the value: a key of 64 bytes,
+  /// and 120 for gRPC, HTTP/2 and TCP (110 were measured on a real etcd, without Ethernet).
+  public static let etcdRequestBytes: Int = 184
+  /// The bytes of an HTTP request or response, not counting its object (assumed).
   public static let requestBytes: Int = 500
 
   @usableFromInline let boxedPlan: Indirect<Plan>
@@ -31,8 +34,8 @@ public struct Engine {
   /// A hash of every event so far.
   public internal(set) var digest: RunDigest = RunDigest()
 
-  public internal(set) var network: Network
-  public internal(set) var connections: ConnectionTable = ConnectionTable()
+  public internal(set) var connections: ConnectionTable
+  public internal(set) var peers: PeerTransport = PeerTransport()
   public internal(set) var traffic: TrafficCounters
   /// Whether each region is currently lost, with everything in it.
   public internal(set) var lostRegions: [Bool]
@@ -67,6 +70,11 @@ public struct Engine {
 
 // Shorthands for reading the state.
 extension Engine {
+  public internal(set) var network: Network {
+    @inline(__always) _read { yield connections.network }
+    @inline(__always) _modify { yield &connections.network }
+  }
+
   /// The time at which the run ends.
   @inlinable public var end: SimTime { .zero + plan.duration }
   @inlinable public var isMeasuring: Bool { now >= measuredFrom }

@@ -24,7 +24,7 @@ extension SimulatedSystem {
     case .clientDeadline(let load): expireOperations(of: load)
     case .heldRequestArrived(let attempt):
       if let write = context.receiveHeldRequest(attempt) { serveAbandoned(write) }
-    case .connectionRetried(let attempt): context.offerRequestAgain(attempt)
+    case .heldRequestCanceled(let id): context.heldWrites[id] = nil
     }
   }
 

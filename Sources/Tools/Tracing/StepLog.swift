@@ -17,8 +17,8 @@ final class TracedStep {
   var wait: String = "waits"
   /// The median delay of the link that a message took, in nanoseconds; nil for other steps.
   var linkDelay: Int64?
-  /// Whether a message took a connection that was recovering from a retransmission timeout.
-  var followsTimeout: Bool = false
+  /// For a message that has waited for its connection's window, the words for that wait.
+  var windowWait: String?
 
   init(_ step: Diagram.Step, cause: TracedStep?) { (self.step, self.cause) = (step, cause) }
 
@@ -122,7 +122,10 @@ final class StepLog {
   /// its sender.
   func splitOffStall(of connection: ConnectionID, from message: TracedStep) {
     precondition(steps.last === message, "the message is not the latest step")
-    message.followsTimeout = run.engine.isRecovering(connection)
+    if run.engine.connections[connection].lastWindowWait.nanoseconds > message.start {
+      let followsCut = run.engine.connections[connection].lastResumption > .zero
+      message.windowWait = followsCut ? "TCP's slow start after the cut" : "TCP's window"
+    }
     let stall = run.engine.connections[connection].lastStall
     let released = stall.upperBound.nanoseconds
     guard stall.contains(SimTime(nanoseconds: message.start)), released <= now,

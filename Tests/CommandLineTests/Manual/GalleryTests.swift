@@ -67,11 +67,11 @@ final class GalleryTests: XCTestCase {
       let inputs = leftOut.isEmpty ? "scenarios" : files.joined(separator: " ")
       let result = try programs.run("fedsim run \(inputs) --export json=\(folder)/all.json")
       XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
-      // Seven published figures are known to differ, and their expectations only warn.
+      // Eight published figures are known to differ, and their expectations only warn.
       let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       XCTAssertEqual(
         summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /[a-z]\d\d-/)
-          .count, 7
+          .count, 8
       )
       let saved = try JSONDecoder().decode(
         [Saved].self, from: Data(contentsOf: URL(filePath: "\(folder)/all.json")))

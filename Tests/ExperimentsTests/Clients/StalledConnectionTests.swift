@@ -38,7 +38,8 @@ final class StalledConnectionTests: XCTestCase {
       for fault in faults {
         let outcome = try run(members, loads: [Self.writes], faults: ["\(fault), for: 2s"])
         XCTAssertEqual(outcome.sum(.operationsFailed), 0, "\(members), \(fault)")
-        XCTAssertEqual(outcome.seconds(.writeLatency), 2.7, accuracy: 0.3, "\(members), \(fault)")
+        // A probe or a timeout follows within a second of the cut's end.
+        XCTAssertEqual(outcome.seconds(.writeLatency), 2.5, accuracy: 0.5, "\(members), \(fault)")
       }
     }
   }
@@ -96,7 +97,8 @@ final class StalledConnectionTests: XCTestCase {
       "name: watch, from: far, \(Self.watcher)",
     ]
     let outcome = try run("home: 1", loads: loads, faults: ["\(Self.cut), for: 3s, oneWay: true"])
-    XCTAssertEqual(outcome.seconds(.watchDelay), 5.1, accuracy: 0.3)
+    // Ten events and a probe pass in 1.1 s. The timeouts follow after 0.3, 0.9 and 2.1 s.
+    XCTAssertEqual(outcome.seconds(.watchDelay), 2.3, accuracy: 0.3)
     XCTAssertEqual(outcome.sum(.watchEvents), 70, accuracy: 1)
   }
 

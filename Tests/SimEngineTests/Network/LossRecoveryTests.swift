@@ -3,7 +3,7 @@ import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
 
-/// Messages over a connection that loses segments.
+/// The estimate of retransmissions on a path that has no simulated connection.
 final class LossRecoveryTests: XCTestCase {
   private func delays(
     oneWay: SimDuration, loss: Int64, gap: SimDuration, bytes: Int = 100, count: Int = 60_000

@@ -2,7 +2,7 @@ import FedsimSimEngine
 import FedsimSimKernel
 import XCTest
 
-/// A connection sends at most one congestion window per round trip.
+/// The estimate of a window on a path that has no simulated connection.
 final class SendWindowTests: XCTestCase {
   private func network(window: Int64?, oneWay: SimDuration) -> Network {
     Network(
@@ -18,43 +18,15 @@ final class SendWindowTests: XCTestCase {
     if case .arrives(let time) = verdict { time } else { .distantFuture }
   }
 
-  /// Returns the round trips until the last of `bytes` is sent, with a window that doubles up to
-  /// `most`.
-  private func trips(_ bytes: Int, most: Int) -> Double {
-    var (rest, window, trips) = (Double(bytes), 14_480.0, 0.0)
-    while rest > window, window < Double(most) {
-      rest -= window
-      window = min(window * 2, Double(most))
-      trips += 1
-    }
-    return trips + (rest / window).rounded(.down)
-  }
-
-  /// For any size, the window doubles in each round trip until it reaches its limit.
-  func testThroughputIsOneWindowPerRoundTrip() {
+  func testLargeMessagesTakeOneRoundTripForEachWindow() {
     for (size, count) in [(1 << 20, 400), (100_000, 4_000), (40_000_000, 10)] {
       var network = network(window: 4 << 20, oneWay: .milliseconds(90))
       let path = network.open(from: station(0, 1), to: station(1, 2))
       var last = SimTime.zero
       for _ in 0..<count { last = arrival(network.send(on: path, bytes: size, at: .zero)) }
-      XCTAssertEqual(
-        Double((last - SimTime.zero).nanoseconds) / 1e9,
-        0.09 + 0.18 * trips(size * count, most: 4 << 20), accuracy: 0.36)
+      let windows = Double(size * count) / Double(4 << 20)
+      XCTAssertEqual(last.inSeconds, 0.09 + 0.18 * windows, accuracy: 0.18)
     }
-  }
-
-  /// Each connection has its own window, which it keeps until it becomes idle.
-  func testTheWindowGrowsBySlowStart() {
-    var network = network(window: 1 << 20, oneWay: .milliseconds(50))
-    let path = network.open(from: station(0, 1), to: station(1, 2))
-    let beside = network.open(beside: path)
-    func late(_ bytes: Int, on path: PathID, at now: SimTime) -> Int64 {
-      (arrival(network.send(on: path, bytes: bytes, at: now)) - now).nanoseconds / 1_000_000
-    }
-    XCTAssertEqual(late(1_000_000, on: path, at: .zero), 50 + 600)
-    XCTAssertEqual(late(900_000, on: path, at: .zero + .milliseconds(800)), 50)
-    XCTAssertEqual(late(1_000_000, on: path, at: .zero + .seconds(5)), 50 + 600)
-    XCTAssertEqual(late(100, on: beside, at: .zero), 50)
   }
 
   /// The window follows Mathis's formula, 1.22 / sqrt(loss) segments, or at low loss CUBIC's, 1.054

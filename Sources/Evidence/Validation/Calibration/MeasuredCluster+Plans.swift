@@ -47,9 +47,13 @@ extension MeasuredCluster {
       jitter = DistributionPlan(
         name: "uniform", points: [.init(0, 1_000_000), .init(1_000_000, most)])
     }
-    return LinkPlan(
+    var link = LinkPlan(
       oneWay: oneWay, jitter: jitter, lossPartsPerMillion: 0, isReliable: true,
       bytesPerSecond: nil, isEstimated: false, source: "measured")
+    // The measuring machine ran BBR, under which an idle connection keeps its window. Slow start
+    // would add a round trip to a failover, as it does on a real etcd under CUBIC.
+    link.window = nil
+    return link
   }
 
   /// Clients at `place` that talk to the member there, or to another.

@@ -57,7 +57,7 @@ extension ClientContext {
     guard payload < RequestFailure.largestRequest else {
       return failAtClient(id, .tooLargeToSend)
     }
-    transmitRequest(id, bytes: Engine.requestBytes + payload)
+    transmitRequest(id, bytes: Engine.etcdRequestBytes + payload)
   }
 
   /// Sends the request of the current attempt at `id`, or leaves it with its stalled connection.

@@ -128,8 +128,8 @@ public enum RequestEvent: EventPayload {
   case clientDeadline(LoadIndex)
   /// A request that its connection had held reached the member's host.
   case heldRequestArrived(AttemptID)
-  /// A connection that was too full for the request has retransmitted.
-  case connectionRetried(AttemptID)
+  /// A request timed out before its connection's socket had room for it.
+  case heldRequestCanceled(OperationID)
 
   /// The operation that the event needs to be in flight; nil if it needs none.
   public var operation: OperationID? {
@@ -139,7 +139,7 @@ public enum RequestEvent: EventPayload {
       .forwardedResponseArrived(let id, _), .responseArrived(let id), .failureArrived(let id):
       id
     case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline,
-      .heldRequestArrived, .connectionRetried:
+      .heldRequestArrived, .heldRequestCanceled:
       nil
     }
   }
@@ -158,7 +158,7 @@ public enum RequestEvent: EventPayload {
     case .retry: 35
     case .responseReady: 38
     case .heldRequestArrived: 42
-    case .connectionRetried: 44
+    case .heldRequestCanceled: 44
     }
   }
 }

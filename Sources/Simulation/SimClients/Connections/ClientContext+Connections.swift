@@ -58,7 +58,7 @@ extension ClientContext {
 
   private func answer(toDialOf id: SubchannelID) -> Dialer.Answer {
     let member = id.member
-    guard engine.passesPackets(clients[id].connection) else { return .silence }
+    guard engine.network.passesPackets(clients[id].path) else { return .silence }
     // etcd listens before it opens its database, and serves once it has joined (embed/serve.go).
     if engine.runtimes[member].startsAt != nil { return .pending }
     guard engine.members[member].isUp, !engine.runtimes[member].isDraining else { return .refusal }

@@ -14,10 +14,10 @@ public struct HeldWrite: Sendable {
   var isQueued: Bool = false
 }
 
-// The requests and responses that a stalled connection holds.
+// The requests and responses that a connection holds.
 extension ClientContext {
-  /// Sends a message between the client of `id` and `member`. Returns when it arrives, or nil if it
-  /// has not left. The lookup of a service does not use etcd's connection, and is never held.
+  /// Sends a message between the client of `id` and `member`. Returns when it arrives, or nil if
+  /// that is not known yet. The lookup of a service does not use etcd's connection.
   @inline(__always) mutating func transmit(
     bytes: Int, of id: OperationID, with member: MemberIndex, _ direction: ConnectionDirection,
     isBulk: Bool = false
@@ -33,22 +33,18 @@ extension ClientContext {
     return engine.send(bytes: bytes, on: path, as: .client, isBulk: isBulk)
   }
 
-  /// Leaves the request of `id` with its connection. If that is full, the request waits in the
-  /// client, where its timeout still cancels it.
+  /// Leaves the request of `id` with its connection. Until the socket has room for it, its timeout
+  /// still cancels it.
   mutating func holdRequest(_ id: OperationID, bytes: Int) {
-    let (load, member) = (operations[id].load, operations[id].member)
     startAcknowledgmentTimeout(of: operations[id].subchannel)
     guard !operations[id].kind.namesService else { return }
-    let (connection, attempt) = (
-      clients[operations[id].subchannel].connection, operations.attempt(at: id)
-    )
     let isHeld = engine.hold(
-      bytes: bytes, in: connection, .out, for: ActorID(member),
-      arrival: RequestEvent.heldRequestArrived(attempt))
+      bytes: bytes, in: clients[operations[id].subchannel].connection, .out,
+      for: ActorID(operations[id].member),
+      arrival: RequestEvent.heldRequestArrived(operations.attempt(at: id)),
+      expiry: operations[id].deadline, onExpiry: .heldRequestCanceled(id))
     if isHeld, operations[id].kind.changesObjects {
       heldWrites[id] = HeldWrite(operation: operations[id])
-    } else if !isHeld, let time = engine.connections[connection].nextRetransmission {
-      schedule(RequestEvent.connectionRetried(attempt), for: load, at: time)
     }
   }
 
@@ -63,13 +59,6 @@ extension ClientContext {
     engine.deferWrite(RequestEvent.heldRequestArrived(attempt), at: operation.member)
   }
 
-  /// Sends a request for which its connection had no room, unless its client has stopped waiting.
-  public mutating func offerRequestAgain(_ attempt: AttemptID) {
-    let id = attempt.operation
-    guard operations.isCurrent(attempt), !operations[id].isAnswered else { return }
-    transmitRequest(id, bytes: Engine.requestBytes + payloadBytes(of: id))
-  }
-
   /// Leaves the response to `id` with its connection. `event` reports its arrival.
   mutating func holdResponse(
     _ event: RequestEvent, to id: OperationID, from member: MemberIndex, bytes: Int
@@ -79,7 +68,7 @@ extension ClientContext {
     engine.hold(
       bytes: bytes, in: clients[operations[id].client][member].connection, .back,
       for: engine.clientActor(load),
-      arrival: event)
+      arrival: event, expiry: operations[id].deadline)
   }
 
   /// Passes a request that was held to its member. Returns it instead if it is a write whose client

@@ -70,7 +70,7 @@ extension ClientContext {
     guard !operations[id].isAnswered, admitOrDeferSessionRead(id, at: member) else { return }
     operations[id].isAnswered = true
     let (bytes, work) = readResponse(for: id, at: member)
-    operations[id].unsentBytes = Engine.requestBytes + bytes
+    operations[id].unsentBytes = Engine.etcdRequestBytes + bytes
     let ready = queueValueCopy(bytes, after: work, at: member, from: time ?? now)
     operations[id].times.executed = time ?? now
     operations[id].times.responded = time ?? now
@@ -139,7 +139,7 @@ extension ClientContext {
   public mutating func relayResponse(_ id: OperationID, isFailure: Bool) {
     guard let forwarder = operations[id].forwarder, engine.members[forwarder].isUp else { return }
     let payload = operations[id].kind.isRead ? Int(operations[id].value.sizeInBytes) : 0
-    let bytes = isFailure ? Engine.frameBytes : Engine.requestBytes + payload
+    let bytes = isFailure ? Engine.frameBytes : Engine.etcdRequestBytes + payload
     sendToClient(id, from: forwarder, bytes: bytes, isFailure: isFailure)
   }
 

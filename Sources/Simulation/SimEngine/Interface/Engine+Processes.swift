@@ -68,6 +68,8 @@ extension Engine {
     }
     (runtimes[member].nextOptions, runtimes[member].upSince) = (nil, now)
     runtimes[member].hasReadRetry = false
+    peers.start(member, &connections, at: now)
+    carryOutConnectionEffects()
     emitTimeline(.restart, member)
     updateReachableLeader(of: cluster)
     emitSample(.startUp, member, now - runtimes[member].launchedAt)
@@ -107,7 +109,9 @@ extension Engine {
   }
 
   public mutating func setDestroyed(_ member: MemberIndex, _ isDestroyed: Bool) {
+    guard isDestroyed != runtimes[member].isDestroyed else { return }
     runtimes[member].isDestroyed = isDestroyed
+    network.setHost(of: runtimes[member].station, isGone: isDestroyed)
     updateConnections()
   }
 

@@ -23,11 +23,9 @@ public struct TrafficCounters: Sendable {
 }
 
 extension Engine {
-  /// Opens a one-way network path. `isAlwaysOpen` disables TCP slow start on it.
-  public mutating func openPath(
-    from source: Station, to target: Station, isAlwaysOpen: Bool = false
-  ) -> PathID {
-    network.open(from: source, to: target, isAlwaysOpen: isAlwaysOpen)
+  /// Opens a one-way network path.
+  public mutating func openPath(from source: Station, to target: Station) -> PathID {
+    network.open(from: source, to: target)
   }
 
   /// Sends `bytes` over `path`, and returns when they arrive, or nil if they are lost. The bytes
@@ -47,20 +45,12 @@ extension Engine {
     return arrival
   }
 
-  /// Sends `bytes` that a connection has held. Returns when they arrive, or nil if they are lost.
-  mutating func sendBacklog(bytes: Int, on path: PathID, as kind: TrafficKind) -> SimTime? {
-    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
-    let outcome = network.send(on: path, bytes: bytes, isBacklog: true, at: now)
-    guard case .arrives(let arrival) = outcome else { return nil }
-    return arrival
-  }
-
   /// Sends `bytes` from one member to another of its cluster, on a connection of their own. Returns
   /// when they reach the receiving process, or nil if they are lost.
   public mutating func send(bytes: Int, from member: MemberIndex, to peer: MemberIndex) -> SimTime?
   {
     let position = position(of: peer)
-    guard passesPackets(stream(from: member, to: peer)),
+    guard network.passesPackets(connections[stream(from: member, to: peer)].paths),
       let arrival = send(
         bytes: bytes, on: runtimes[member].toPeer[position], as: .raft, isAlone: true)
     else { return nil }
@@ -73,6 +63,13 @@ extension Engine {
   ) {
     countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
     network.count(packets: count, bytes: count * bytes, on: path)
+  }
+
+  /// Counts a message that a connection has carried. Its retransmissions do not count.
+  @inline(__always) mutating func countMessage(of bytes: Int, on path: PathID, as kind: TrafficKind)
+  {
+    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
+    network.count(packets: 1, bytes: bytes, on: path)
   }
 
   @inline(__always) private mutating func countTraffic(

@@ -9,7 +9,7 @@ import FedsimSimKernel
 // and charge the cluster for the writes as if they had been simulated.
 extension Engine {
   /// The wait at a processor, a disk or a connection from which it counts as a queue.
-  private static let queueLimit: SimDuration = .milliseconds(100)
+  static let queueLimit: SimDuration = .milliseconds(100)
 
   /// Returns whether `path` is connected, loses no packets and has no queue.
   public func isClear(_ path: PathID) -> Bool {
@@ -60,7 +60,7 @@ extension Engine {
     let (group, machine) = (groups[cluster], groups[cluster].plan.machine)
     // A processor that sleeps between requests, or is shared, notices any change of its load.
     guard machine.wakeUp == .zero, group.sharedProcessors == nil else { return 0 }
-    let bytes = Self.requestBytes + Int(value.sizeInBytes)
+    let bytes = Self.etcdRequestBytes + Int(value.sizeInBytes)
     let messages = 2 * group.members.count
     var costs = [(machine.request + machine.message * Int64(messages)) * 10, machine.apply * 10]
     for member in group.members {

@@ -67,12 +67,11 @@ extension Engine {
     peer == member || isRunning(peer) && !isCut(between: member, and: peer)
   }
 
-  /// Returns since when each member of the cluster has been connected to `member`, by position; nil
-  /// for those that are down or cut off.
+  /// Returns since when `member` has counted each member of its cluster as connected, by position;
+  /// nil for those that it does not.
   public func connectionTimes(of member: MemberIndex) -> [SimTime?] {
     groups[cluster(of: member)].members.map { peer in
-      guard members[peer].isUp, !isCut(between: member, and: peer) else { return nil }
-      return max(runtimes[member].upSince, runtimes[peer].upSince, disruptions.lastHeal)
+      peer == member ? runtimes[member].upSince : peers.activeSince(of: peer, at: member)
     }
   }
 

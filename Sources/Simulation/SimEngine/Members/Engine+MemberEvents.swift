@@ -57,7 +57,7 @@ extension Engine {
     case .packetArrived(let slot): receivePacket(slot, at: member)
     case .packetProcessed(let slot): deliverPacket(slot, to: member)
     case .connectionTimer(let id):
-      connections.fireTimer(of: id, &network, at: now)
+      connections.fireTimer(of: id, at: now)
       carryOutConnectionEffects()
     case .compaction: compact(cluster(of: member))
     case .databaseOpened: if finishStarting(member) { return .memberStarted(member) }

@@ -53,10 +53,11 @@ extension Engine {
       && !connections[stream(from: peer, to: member)].isBackingOff
   }
 
-  /// Returns whether `leader` is connected to `peer`, and its stream of appends works too.
+  /// Returns whether `leader` is connected to `peer`, and neither has to use the pipeline.
   private func isReplicating(to peer: MemberIndex, from leader: MemberIndex) -> Bool {
     guard peer != leader else { return true }
-    return isConnected(peer, to: leader)
+    let streams = [stream(from: leader, to: peer), stream(from: peer, to: leader)]
+    return isConnected(peer, to: leader) && streams.allSatisfy { connections[$0].isOpen }
       && !connections[stream(from: leader, to: peer, ofAppends: true)].isBackingOff
   }
 

@@ -52,10 +52,10 @@ extension Engine {
     let slot = packets.insert(&outgoing, from: member, sent: now)
     packets[slot].header.isBuffered = isBuffered
     packets[slot].header.furtherEntries = furtherEntries
-    let stream = stream(from: member, to: target, ofAppends: type == .append)
-    guard let arrival = send(bytes: bytes, over: stream, .out) else {
-      return holdPacket(slot, bytes: bytes, in: stream)
-    }
+    let stream = peers.stream(from: member, to: target, ofAppends: type == .append)
+    guard let (arrival, path) = connections.sendAtOnce(bytes: bytes, over: stream, .out, at: now)
+    else { return holdPacket(slot, bytes: bytes, to: target) }
+    countMessage(of: bytes, on: path, as: .raft)
     schedulePacket(slot, bytes: bytes, to: target, arriving: arrival)
   }
 
@@ -88,39 +88,55 @@ extension Engine {
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
   }
 
+  /// Sends a packet whose own stream is busy, closed or unreliable.
   @inline(never) private mutating func holdPacket(
-    _ slot: UInt32, bytes: Int, in stream: ConnectionID
+    _ slot: UInt32, bytes: Int, to target: MemberIndex
   ) {
-    let target = connections[stream].member
-    guard hold(HeldMessage(content: .raft(packet: slot), bytes: bytes), in: stream) else {
-      return losePacket(slot, to: target)
+    let (sender, isAppend) = (packets[slot].sender, packets[slot].header.isAppend)
+    let stream = stream(from: sender, to: target, ofAppends: isAppend)
+    // The host of a process that is down refuses each message, for which no connection is needed.
+    guard connections[stream].isReliable,
+      members[target].isUp || connections[stream].isOpen || connections[stream].isCut
+    else {
+      return sendAsDatagram(slot, bytes: bytes, on: connections[stream].paths.out, to: target)
     }
-    trace(target, .held(packets[slot].outgoing.message))
+    let message = HeldMessage(content: .raft(packet: slot), bytes: bytes)
+    let isDelayedByCut = connections[stream].isCut || connections[stream].isStalled
+    guard peers.hold(message, in: stream, &connections, at: now) else {
+      return losePacket(slot, to: target, isNoticed: true)
+    }
+    if isDelayedByCut { trace(target, .held(packets[slot].outgoing.message)) }
+    carryOutConnectionEffects()
   }
 
-  /// Discards a packet that will never reach `target`. If it is an append whose connection is
-  /// broken or has been silent for 5 s, the sender's next tick reports the peer as unreachable
-  /// (rafthttp, ReportUnreachable).
-  mutating func losePacket(_ slot: UInt32, to target: MemberIndex) {
-    let (sender, sent) = (packets[slot].sender, packets[slot].sent)
-    let isAppend = packets[slot].header.isAppend
-    trace(target, .lost(packets[slot].outgoing.message, sent: sent))
-    packets.free(slot)
-    guard isAppend, members[sender].isUp else { return }
-    let path = runtimes[sender].appendsToPeer[position(of: target)]
-    let peer = MemberID(position: position(of: target))
-    if network.timeSinceCut(of: path, at: now) ?? .seconds(5) >= .seconds(5),
-      !runtimes[sender].unreachablePeers.contains(peer)
-    {
-      runtimes[sender].unreachablePeers.append(peer)
+  /// The sender takes a lost append as a failure, except in the first 5 s of a cut.
+  private mutating func sendAsDatagram(
+    _ slot: UInt32, bytes: Int, on path: PathID, to target: MemberIndex
+  ) {
+    if let arrival = send(bytes: bytes, on: path, as: .raft) {
+      return schedulePacket(slot, bytes: bytes, to: target, arriving: arrival)
     }
+    let isLong = network.timeSinceCut(of: path, at: now).map { $0 >= .seconds(5) } ?? true
+    losePacket(slot, to: target, isNoticed: isLong && packets[slot].header.isAppend)
+  }
+
+  /// Discards a packet that will never reach `target`. If that `isNoticed`, the sender's next tick
+  /// reports the peer as unreachable (rafthttp, ReportUnreachable).
+  mutating func losePacket(_ slot: UInt32, to target: MemberIndex, isNoticed: Bool) {
+    let (sender, peer) = (packets[slot].sender, MemberID(position: position(of: target)))
+    trace(target, .lost(packets[slot].outgoing.message, sent: packets[slot].sent))
+    packets.free(slot)
+    guard isNoticed, members[sender].isUp, !runtimes[sender].unreachablePeers.contains(peer) else {
+      return
+    }
+    runtimes[sender].unreachablePeers.append(peer)
   }
 
   mutating func receivePacket(_ slot: UInt32, at member: MemberIndex) {
     let header = packets[slot].peek()
     digest.combine(header.digestWord)
     if header.isSnapshot, !acceptSnapshot(slot, at: member) {
-      return losePacket(slot, to: member)
+      return losePacket(slot, to: member, isNoticed: false)
     }
     guard members[member].isUp else {
       return refuseAppend(dropPacket(slot, at: member), at: member)
@@ -213,7 +229,7 @@ extension Engine {
     let packet = packets[slot]
     let (cluster, position) = (cluster(of: target), position(of: target))
     let sender = groups[cluster].member(of: packet.outgoing.message.from)
-    let isCut = connections[stream(from: sender, to: target)].tcp.isCut
+    let isCut = !network.passesPackets(connections[stream(from: sender, to: target)].paths)
     let isSameProcess = isUp(target, incarnation: packet.incarnations.target)
     let back = runtimes[target].toPeer[self.position(of: sender)]
     let isAnswered = !isCut && !network.isCut(back)

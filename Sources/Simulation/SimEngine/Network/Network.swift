@@ -24,26 +24,33 @@ public struct Station: Equatable, Sendable {
 /// The result of sending a packet.
 @frozen public enum SendOutcome: Hashable, Sendable {
   case arrives(at: SimTime)
-  /// The packet never arrives: the path is cut, the send buffer is full, or the packet was lost and
-  /// not retransmitted successfully.
+  /// The packet never arrives: the path is cut, or the packet was lost and not retransmitted
+  /// successfully.
   case lost
 }
 
-/// The simulated network: regions, the links between them, and the connections over those links.
+/// The simulated network: regions, the links between them, and the paths over those links.
+///
+/// A connection sends its packets one by one (`Network+Packets`). Other traffic calls `send`, which
+/// estimates at once what TCP would do.
 ///
 /// Delay and loss are sampled per packet, from random streams keyed by the path's two ends, so
 /// removing another host does not change them.
 public struct Network: Sendable {
   public let regionCount: Int
   /// Row-major by (from, to); the diagonal describes the paths between a region's zones.
-  public private(set) var links: [RegionLink]
+  public internal(set) var links: [RegionLink]
   /// One-way delay inside one zone, by region.
   let withinZone: [SimDuration]
   let seed: UInt64
-  private(set) var streams: ContiguousArray<Stream> = []
+  var streams: ContiguousArray<Stream> = []
+  /// The number of changes that faults have made to paths and links.
+  private(set) var revision: Int = 0
+  /// The keys of the stations whose hosts have been destroyed. Never iterated.
+  private var goneHosts: Set<UInt64> = []
   /// Bytes and packets handed to each link, by (from, to).
   public private(set) var traffic: [Traffic]
-  public private(set) var congestion: Congestion
+  public internal(set) var congestion: Congestion
 
   /// Packets and bytes that were sent over a link, lost ones included.
   public struct Traffic: Equatable, Sendable {
@@ -68,18 +75,12 @@ public struct Network: Sendable {
     var cuts = 0
     /// The start of the current cut.
     var cutSince = SimTime.zero
+    var isHostGone: Bool = false
     /// Whether the connection that uses the path cannot send.
     var isBlocked: Bool = false
-    /// Whether the path drops messages while its `buffer` is full.
-    var hasSendBuffer: Bool
     /// The path's packet loss minus that of its link, in parts per million.
     var extraLoss: Int64 = 0
-    var recovery = LossRecovery()
-    var window = TCPWindow()
-    /// The window that applies instead for a while after a retransmission timeout.
-    var afterTimeout: TimeoutRecovery?
-    /// The queue of unsent messages.
-    var buffer = SendBuffer()
+    var estimate: TCPEstimate = TCPEstimate()
   }
 
   /// A network of `withinZone.count` regions. `links` is row-major by (from, to).
@@ -93,29 +94,25 @@ public struct Network: Sendable {
     congestion = Congestion(linkCount: links.count)
   }
 
-  /// Opens a one-way path from `source` to `target`. One that `hasSendBuffer` limits its queue of
-  /// unsent messages. `isAlwaysOpen` disables TCP slow start.
-  public mutating func open(
-    from source: Station, to target: Station, hasSendBuffer: Bool = false,
-    isAlwaysOpen: Bool = false
-  ) -> PathID {
+  /// Opens a one-way path from `source` to `target`.
+  public mutating func open(from source: Station, to target: Station) -> PathID {
     streams.append(
       Stream(
         source: source, target: target, link: source.region * regionCount + target.region,
         isWithinZone: source.region == target.region && source.zone == target.zone,
         drawing: streams.count,
         latency: Draws(seed: seed, .networkLatency, source.key, target.key),
-        loss: Draws(seed: seed, .networkLoss, source.key, target.key),
-        hasSendBuffer: hasSendBuffer, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
+        loss: Draws(seed: seed, .networkLoss, source.key, target.key))
     )
     return PathID(streams.count - 1)
   }
 
-  /// Opens a second connection between the ends of path `id`. It has its own ordering,
-  /// retransmissions and TCP window, but shares the random stream of delays.
-  public mutating func open(beside id: PathID) -> PathID {
+  /// Opens a further path between the ends of path `id`, for the connection with this `number`. It
+  /// has its own ordering and losses, but shares the random stream of delays.
+  public mutating func open(beside id: PathID, number: UInt64 = 0) -> PathID {
     var stream = streams[Int(id.index)]
-    stream.loss = Draws(seed: seed, .networkLoss, stream.source.key, ~stream.target.key)
+    stream.loss = Draws(seed: seed, .networkLoss, stream.source.key, ~stream.target.key &+ number)
+    (stream.lastArrival, stream.isBlocked, stream.estimate) = (.zero, false, TCPEstimate())
     streams.append(stream)
     return PathID(streams.count - 1)
   }
@@ -131,46 +128,29 @@ public struct Network: Sendable {
 
   /// Sends `bytes` on path `id` and returns whether and when they arrive. `bytes` may be the total
   /// of one message that is sent on several `connections`. A message that `isAlone` on a connection
-  /// of its own neither waits for the lost packets of others, nor holds up later ones. One that
-  /// `isBacklog` has been held by its connection, and has its place in the send buffer.
+  /// of its own neither waits for the lost packets of others, nor holds up later ones.
   public mutating func send(
-    on id: PathID, bytes: Int, connections: Int = 1, isAlone: Bool = false, isBacklog: Bool = false,
-    at now: SimTime
+    on id: PathID, bytes: Int, connections: Int = 1, isAlone: Bool = false, at now: SimTime
   ) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
     traffic[link].packets += 1
     traffic[link].bytes += Int64(bytes)
     if streams[i].cuts > 0 { return .lost }
-    if !isBacklog, isSendBufferFull(id, at: now) { return .lost }
     // On a clear path, a message can share the stream of the others without a difference.
     let isSeparate = isAlone && !isClear(id, within: .milliseconds(200), at: now)
-    if isSeparate { streams[i].recovery = LossRecovery() }
-    var departure = now
-    if streams[i].afterTimeout != nil, let wait = waitAfterTimeout(of: i, bytes: bytes, at: now) {
-      departure = now + wait
-    } else if let window = links[link].window, !isSeparate {
-      departure =
-        now
-        + streams[i].window.wait(
-          bytes: bytes / connections, window: window, loss: lossPartsPerMillion(ofStream: i),
-          roundTrip: roundTrip(ofStream: i), at: now)
-      if departure > now {
-        let cause: Congestion.DelayCause =
-          lossPartsPerMillion(ofStream: i) > 0
-          ? .loss : streams[i].window.isInSlowStart(below: window) ? .slowStart : .window
-        congestion.record(departure - now, by: cause, on: link, at: now)
-      }
+    if isSeparate { streams[i].estimate.forgetLosses() }
+    var ready = now
+    if let window = links[link].window, !isSeparate {
+      let loss = lossPartsPerMillion(ofStream: i)
+      let wait = streams[i].estimate.waitForWindow(
+        bytes: bytes / connections, window: window, loss: loss, roundTrip: roundTrip(ofStream: i),
+        at: now)
+      congestion.record(wait, by: loss > 0 ? .loss : .window, on: link, at: now)
+      ready = now + wait
     }
-    if let rate = links[link].bytesPerSecond {
-      let length = SimDuration(bytes: bytes, perSecond: rate)
-      congestion.record(
-        max(.zero, links[link].busyUntil - departure) + length, by: .bandwidth, on: link, at: now)
-      departure = max(departure, links[link].busyUntil) + length
-      links[link].busyUntil = departure
-    }
-    if departure > now, streams[i].hasSendBuffer { streams[i].buffer.append(leavingAt: departure) }
-    var arrival = departure + sampleDelay(ofStream: i)
+    var arrival =
+      departure(of: bytes, onStream: i, readyAt: ready, at: now) + sampleDelay(ofStream: i)
     if links[link].lossPartsPerMillion + streams[i].extraLoss > 0 {
       guard let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now) else { return .lost }
       congestion.record(wait, by: .loss, on: link, at: now)
@@ -183,30 +163,16 @@ public struct Network: Sendable {
     return .arrives(at: arrival)
   }
 
-  /// Shrinks the congestion window of path `id` after a retransmission timeout.
-  mutating func beginRecovery(of id: PathID, at now: SimTime) {
-    let i = Int(id.index)
-    let limit = links[streams[i].link].window ?? .max
-    streams[i].afterTimeout = TimeoutRecovery(
-      earlierWindow: streams[i].window.reached, limit: limit, at: now)
-  }
-
-  /// Forgets that timeout, because a new connection takes over the path.
-  mutating func endRecovery(of id: PathID) { streams[Int(id.index)].afterTimeout = nil }
-
-  /// Returns the wait of a message on stream `i`; nil if its recovery from a timeout is over.
-  private mutating func waitAfterTimeout(of i: Int, bytes: Int, at now: SimTime) -> SimDuration? {
-    guard var recovery = streams[i].afterTimeout.take(), !recovery.isOver(at: now) else {
-      return nil
-    }
-    let wait = recovery.wait(bytes: bytes, roundTrip: roundTrip(ofStream: i), at: now)
-    streams[i].afterTimeout = recovery
-    congestion.record(wait, by: .slowStart, on: streams[i].link, at: now)
-    return wait
-  }
-
-  @inline(__always) mutating func isSendBufferFull(_ id: PathID, at now: SimTime) -> Bool {
-    !streams[Int(id.index)].buffer.isEmpty && !streams[Int(id.index)].buffer.hasRoom(at: now)
+  /// Returns when `bytes` that are ready at `time` have left, behind all others on their link.
+  @inline(__always) mutating func departure(
+    of bytes: Int, onStream i: Int, readyAt time: SimTime, at now: SimTime
+  ) -> SimTime {
+    let link = streams[i].link
+    guard let rate = links[link].bytesPerSecond else { return time }
+    let end = max(time, links[link].busyUntil) + SimDuration(bytes: bytes, perSecond: rate)
+    links[link].busyUntil = end
+    congestion.record(end - time, by: .bandwidth, on: link, at: now)
+    return end
   }
 
   /// Returns the delay that retransmissions add to a packet on stream `i`; nil if it never arrives.
@@ -220,7 +186,7 @@ public struct Network: Sendable {
       return isLost ? nil : .zero
     }
     var draws = streams[i].loss
-    let delay = streams[i].recovery.delay(
+    let delay = streams[i].estimate.retransmissionDelay(
       bytes: bytes, over: link, roundTrip: roundTrip(ofStream: i), at: now, &draws)
     streams[i].loss = draws
     return delay
@@ -258,9 +224,9 @@ public struct Network: Sendable {
     }
     if let window = links[link].window {
       let trip = roundTrip(ofStream: i)
-      let kept = TCPWindow.windowUnderLoss(
+      let kept = TCPEstimate.windowUnderLoss(
         of: window, loss: lossPartsPerMillion(ofStream: i), roundTrip: trip)
-      let length = TCPWindow.transferTime(of: bytes, window: kept, roundTrip: trip) - trip
+      let length = TCPEstimate.transferTime(of: bytes, window: kept, roundTrip: trip) - trip
       congestion.record(
         length, by: lossPartsPerMillion(ofStream: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))
@@ -269,7 +235,7 @@ public struct Network: Sendable {
   }
 
   /// Samples the one-way delay of the next packet of stream `i`, without queueing or loss.
-  private mutating func sampleDelay(ofStream i: Int) -> SimDuration {
+  mutating func sampleDelay(ofStream i: Int) -> SimDuration {
     let link = streams[i].link
     let median =
       streams[i].isWithinZone ? withinZone[streams[i].source.region] : links[link].oneWay
@@ -301,8 +267,9 @@ public struct Network: Sendable {
 
   /// Median one-way delay of a stream now, without queueing or loss.
   public func medianDelay(of id: PathID) -> SimDuration {
-    let stream = streams[Int(id.index)]
-    return stream.isWithinZone ? withinZone[stream.source.region] : links[stream.link].oneWay
+    let i = Int(id.index)
+    return streams[i].isWithinZone
+      ? withinZone[streams[i].source.region] : links[streams[i].link].oneWay
   }
 
   /// The time for which the stream has been cut at `now`; nil if it is not.
@@ -327,15 +294,30 @@ public struct Network: Sendable {
     streams[Int(id.index)].isBlocked = isBlocked
   }
 
-  /// Records a connection's wait for its next retransmission, if packet loss on `id` causes it.
-  mutating func recordStall(of id: PathID, until end: SimTime, at now: SimTime) {
-    guard !isCut(id), dropsEverything(id) else { return }
-    congestion.record(end - now, by: .loss, on: streams[Int(id.index)].link, at: now)
+  /// Returns the share of the packets on path `id` that do not arrive, in parts per million.
+  @inline(__always) func lossRate(of id: PathID) -> Int64 {
+    let i = Int(id.index)
+    return streams[i].cuts > 0 || streams[i].isHostGone
+      ? 1_000_000 : lossPartsPerMillion(ofStream: i)
   }
 
-  /// Whether the stream is cut, or loses every packet.
-  public func dropsEverything(_ id: PathID) -> Bool {
-    isCut(id) || lossPartsPerMillion(ofStream: Int(id.index)) == 1_000_000
+  /// Whether the stream is cut, loses every packet, or leads to or from a host that is gone.
+  public func dropsEverything(_ id: PathID) -> Bool { lossRate(of: id) == 1_000_000 }
+
+  /// Returns whether a new connection over `paths` could get an answer.
+  public func passesPackets(_ paths: RoundTripPath) -> Bool {
+    !dropsEverything(paths.out) && !dropsEverything(paths.back)
+  }
+
+  /// Records whether the host of `station` has been destroyed, so that it answers no connection.
+  mutating func setHost(of station: Station, isGone: Bool) {
+    revision += 1
+    if isGone { goneHosts.insert(station.key) } else { goneHosts.remove(station.key) }
+    for i in streams.indices {
+      streams[i].isHostGone = !goneHosts.isDisjoint(with: [
+        streams[i].source.key, streams[i].target.key,
+      ])
+    }
   }
 
   /// Returns whether path `id` passes all packets at `now`, and none is more than `slack` late.
@@ -345,8 +327,8 @@ public struct Network: Sendable {
       && streams[i].lastArrival <= now + medianDelay(of: id) + slack
   }
 
-  /// Adds packets that are not simulated to the traffic of the link that path `id` uses.
-  mutating func count(packets: Int, bytes: Int, on id: PathID) {
+  /// Adds packets that `send` does not see to the traffic of the link that path `id` uses.
+  @inline(__always) mutating func count(packets: Int, bytes: Int, on id: PathID) {
     traffic[streams[Int(id.index)].link].packets += Int64(packets)
     traffic[streams[Int(id.index)].link].bytes += Int64(bytes)
   }
@@ -356,6 +338,7 @@ public struct Network: Sendable {
     _ isCut: Bool, at now: SimTime = .zero,
     where affects: (_ source: Station, _ target: Station) -> Bool
   ) {
+    revision += 1
     for i in streams.indices where affects(streams[i].source, streams[i].target) {
       streams[i].cuts += isCut ? 1 : -1
       if isCut, streams[i].cuts == 1 { streams[i].cutSince = now }
@@ -364,6 +347,7 @@ public struct Network: Sendable {
 
   /// Sets the packet loss of every path, in parts per million. Nil stands for that of its link.
   public mutating func setLosses(_ loss: (_ source: Station, _ target: Station) -> Int64?) {
+    revision += 1
     for i in streams.indices {
       let ofLink = links[streams[i].link].lossPartsPerMillion
       streams[i].extraLoss = (loss(streams[i].source, streams[i].target) ?? ofLink) - ofLink
@@ -372,6 +356,7 @@ public struct Network: Sendable {
 
   /// Changes the link between two regions. Packets in flight keep their arrival times.
   public mutating func modifyLink(from: Int, to: Int, _ change: (inout RegionLink) -> Void) {
+    revision += 1
     change(&links[from * regionCount + to])
   }
 }

@@ -17,11 +17,9 @@ public struct MemberRuntime: Sendable {
   public let toPeer: [PathID]
   /// The separate connections that carry only log entries (etcd rafthttp, streamAppV2).
   let appendsToPeer: [PathID]
-  /// The index of the first of the member's streams among the engine's connections.
-  var firstStream: Int = 0
   /// The delay that each peer's host adds to messages from this member.
   var toPeerHops: [Hop]
-  /// The peers to which an append could not be sent since the last tick.
+  /// The peers to which a message could not be sent since the last tick.
   var unreachablePeers: [MemberID] = []
   public internal(set) var processor: Processor
   public internal(set) var forwarding: ForwardingTimes = ForwardingTimes()
@@ -84,7 +82,7 @@ public struct MemberRuntime: Sendable {
     name = group.members[position].name
     var phase = Draws(seed: seed, .tickPhase, own.key, 2)
     loopPhase = phase.duration(below: .milliseconds(500))
-    toPeer = stations.map { network.open(from: own, to: $0, hasSendBuffer: true) }
+    toPeer = stations.map { network.open(from: own, to: $0) }
     appendsToPeer = toPeer.map { network.open(beside: $0) }
     toPeerHops = stations.map {
       let draws = Draws(seed: seed, .machineHop, own.key, $0.key)

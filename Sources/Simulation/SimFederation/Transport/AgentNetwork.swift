@@ -24,7 +24,7 @@ struct AgentNetwork: Sendable {
     var movable: [(ClusterID, ClusterID)] = []
     for a in sites.indices {
       for b in setup.peers(of: a) {
-        paths[index(a, b)] = engine.openPath(from: stations[a], to: stations[b], isAlwaysOpen: true)
+        paths[index(a, b)] = engine.openPath(from: stations[a], to: stations[b])
         if sites[a].count + sites[b].count > 2 { movable.append((a, b)) }
       }
     }
@@ -32,7 +32,7 @@ struct AgentNetwork: Sendable {
       sitePaths[[stations[a].key, stations[b].key]] = paths[index(a, b)]
       for from in sites[a] {
         for to in sites[b] where sitePaths[[from.key, to.key]] == nil {
-          sitePaths[[from.key, to.key]] = engine.openPath(from: from, to: to, isAlwaysOpen: true)
+          sitePaths[[from.key, to.key]] = engine.openPath(from: from, to: to)
         }
       }
     }

@@ -139,7 +139,7 @@ struct QueueMonitor: Sendable {
   private static func requestBytes(of load: LoadPlan) -> Double {
     // An API server's objects have about 2 kB.
     let size = Double(
-      Engine.requestBytes + (load.apiServerZone == nil ? Int(load.valueSize) : 2_000))
+      Engine.etcdRequestBytes + (load.apiServerZone == nil ? Int(load.valueSize) : 2_000))
     let manyKeys: [LoadPlan.Operation] = [.linearizableRange, .serializableRange, .txn]
     return load.mix.contains { manyKeys.contains($0.operation) }
       ? size * Double(load.keyCount) : size

@@ -124,8 +124,8 @@ struct HostedCluster: Sendable {
         ? servers[number] : Station(region: place.region, zone: place.zone, key: key)
       if layout.userLocations.contains(number) { context.survivingStations.insert(key) }
       for server in servers {
-        paths.append(context.engine.openPath(from: station, to: server, isAlwaysOpen: true))
-        paths.append(context.engine.openPath(from: server, to: station, isAlwaysOpen: true))
+        paths.append(context.engine.openPath(from: station, to: server))
+        paths.append(context.engine.openPath(from: server, to: station))
       }
     }
     context.endpoints.addCluster(group, etcd.plan.name, layout, objects: objects)

@@ -90,7 +90,7 @@ extension KeepAliveServers {
   {
     if source == target { return engine.now }
     guard !engine.runtimes[source].isDestroyed else { return nil }
-    return engine.send(bytes: Engine.requestBytes, from: source, to: target)
+    return engine.send(bytes: Engine.etcdRequestBytes, from: source, to: target)
   }
 
   private func roundTrip(of id: RenewalID, _ engine: Engine) -> SimDuration {

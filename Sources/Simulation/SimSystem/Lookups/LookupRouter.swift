@@ -130,8 +130,8 @@ struct LookupRouter: Sendable {
       let own = context.engine.runtimes[member].station
       let paths: [RoundTripPath] = targets.map {
         (
-          context.engine.openPath(from: own, to: $0, isAlwaysOpen: true),
-          context.engine.openPath(from: $0, to: own, isAlwaysOpen: true)
+          context.engine.openPath(from: own, to: $0),
+          context.engine.openPath(from: $0, to: own)
         )
       }
       let kind: Route.Kind = source == cluster ? .local : .remote

@@ -167,7 +167,7 @@ extension Engine {
     guard members[member].isLeader else { return nil }
     var best: (id: MemberID, rank: (SimTime, UInt64))?
     for (peer, since) in zip(groups[cluster(of: member)].members, connectionTimes(of: member)) {
-      guard peer != member, !runtimes[peer].isPaused, let since,
+      guard peer != member, let since,
         members[member].roster.member(members[peer].id)?.isLearner == false
       else { continue }
       let rank = (since, Draws(seed: seed, .tickPhase, runtimes[peer].station.key, 5).draw(0))

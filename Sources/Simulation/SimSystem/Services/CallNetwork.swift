@@ -33,7 +33,7 @@ struct CallNetwork: Sendable {
       for to in places.indices {
         innerPaths.append(
           leavesCluster || clusters[from] == clusters[to]
-            ? context.engine.openPath(from: places[from], to: places[to], isAlwaysOpen: true) : nil)
+            ? context.engine.openPath(from: places[from], to: places[to]) : nil)
       }
     }
   }

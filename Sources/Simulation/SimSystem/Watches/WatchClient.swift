@@ -26,8 +26,8 @@ struct WatchClient: Sendable {
     var unacknowledged: [(bytes: Int, until: SimTime)] = []
     var unacknowledgedBytes: Int = 0
     var isWaitingForWindow: Bool = false
-    /// The response that TCP holds, and when it was sent. Later ones wait in the stream.
-    var stalled: (response: WatchResponse, sent: SimTime)?
+    /// The responses that the connection holds, which count against the window too.
+    var held: FIFOQueue<(response: WatchResponse, bytes: Int, sent: SimTime)> = FIFOQueue()
 
     /// Frees the window of the responses that are acknowledged by `now`.
     mutating func acknowledge(at now: SimTime) {

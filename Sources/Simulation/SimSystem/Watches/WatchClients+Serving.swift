@@ -26,7 +26,7 @@ extension WatchClients {
     let client = Int(event.index)
     guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
     switch (event.kind, clients[client].attempt.stream) {
-    case (.stalledResponseArrived, _): resumeAfterStall(client, from: member, &context)
+    case (.heldResponseArrived, _): receiveHeldResponse(client, from: member, &context)
     case (.windowOpened, nil), (.progress, nil): break
     case _ where context.engine.deferIfPaused(member, event): break
     case (.progress, let stream?):
@@ -89,7 +89,7 @@ extension WatchClients {
   /// Drops the streams of `member`, which has crashed. Only their connections tell the clients.
   mutating func dropStreams(at member: MemberIndex) {
     for client in servers[member].clients {
-      (clients[client].attempt.stream, clients[client].attempt.stalled) = (nil, nil)
+      (clients[client].attempt.stream, clients[client].attempt.held) = (nil, FIFOQueue())
     }
     servers[member] = WatchServerState()
   }
@@ -108,14 +108,15 @@ extension WatchClients {
     to client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
     while let stream = clients[client].attempt.stream,
-      clients[client].attempt.stalled == nil,
       context.engine.members[member].watches.pendingCount(in: stream) > 0
     {
       clients[client].attempt.acknowledge(at: context.now)
       if clients[client].attempt.unacknowledgedBytes >= WatchClient.window {
-        guard !clients[client].attempt.isWaitingForWindow else { return }
+        // If the connection holds the whole window, the next arrival resumes the stream.
+        guard !clients[client].attempt.isWaitingForWindow,
+          let opens = clients[client].attempt.unacknowledged.first?.until
+        else { return }
         clients[client].attempt.isWaitingForWindow = true
-        let opens = clients[client].attempt.unacknowledged[0].until
         return context.schedule(event(.windowOpened, of: client), for: member, at: opens)
       }
       let next = context.engine.withMember(member) { $0.takeWatchResponses(from: stream, limit: 1) }
@@ -126,18 +127,16 @@ extension WatchClients {
     }
   }
 
-  /// Sends one response. If TCP has to hold it, the stream waits until it has arrived.
+  /// Sends one response. While the connection holds an earlier one, it holds this one too, so that
+  /// they keep their order.
   private mutating func send(
     _ response: WatchResponse, to client: Int, from member: MemberIndex,
     _ context: inout ClientContext
   ) {
     let (bytes, now) = (size(of: response, from: member, context), context.now)
-    guard
-      let arrival = transmit(bytes, .back, of: client, ifHeld: .stalledResponseArrived, &context)
-    else {
-      clients[client].attempt.stalled = (response, now)
-      return
-    }
+    clients[client].attempt.unacknowledgedBytes += bytes
+    guard let arrival = transmit(bytes, .back, of: client, ifHeld: .heldResponseArrived, &context)
+    else { return clients[client].attempt.held.append((response, bytes, now)) }
     deliver(response, bytes: bytes, to: client, from: member, times: (now, arrival), &context)
   }
 
@@ -163,20 +162,21 @@ extension WatchClients {
     let read = clients[client].responseHop.delivery(of: times.arrival + (sent - now))
     let acknowledged = read + context.engine.network.medianDelay(of: path.out)
     clients[client].attempt.unacknowledged.append((bytes, acknowledged))
-    clients[client].attempt.unacknowledgedBytes += bytes
     let slot = responses.insert((client, clients[client].attempt.number, response, times.sent))
     let event = Event(kind: .responseArrived, index: Int32(slot), generation: 0)
     context.schedule(event, for: load, at: read)
   }
 
-  /// Passes on the response that TCP has held.
-  private mutating func resumeAfterStall(
+  /// Passes on the oldest response that the connection has held.
+  private mutating func receiveHeldResponse(
     _ client: Int, from member: MemberIndex, _ context: inout ClientContext
   ) {
-    guard let (response, sent) = clients[client].attempt.stalled.take() else { return }
-    let (bytes, now) = (size(of: response, from: member, context), context.now)
-    deliver(response, bytes: bytes, to: client, from: member, times: (sent, now), &context)
-    context.emitRetransmissionWait(now - sent, of: clients[client].load)
+    guard let (response, bytes, sent) = clients[client].attempt.held.popFirst() else { return }
+    deliver(response, bytes: bytes, to: client, from: member, times: (sent, context.now), &context)
+    let connection = context.clients[clients[client].subchannel].connection
+    let wait = context.engine.connections[connection].timeStalled(from: sent, to: context.now)
+    if wait > .zero { context.emitRetransmissionWait(wait, of: clients[client].load) }
+    guard !clients[client].attempt.isWaitingForWindow else { return }
     handleAtMember(event(.windowOpened, of: client), &context)
   }
 

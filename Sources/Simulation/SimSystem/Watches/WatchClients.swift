@@ -19,7 +19,7 @@ struct WatchClients: ClientKind {
       /// The flow-control window of a client has room again.
       case windowOpened
       /// The response that TCP has held reaches the client's host.
-      case stalledResponseArrived
+      case heldResponseArrived
       /// A member's loops run (etcd watchable_store.go, syncWatchersLoop and syncVictimsLoop).
       case syncWatchers, syncVictims
       /// The member sends a progress notification to a client.
@@ -82,7 +82,7 @@ struct WatchClients: ClientKind {
     case .relist: relist(index, &context)
     case .closed: reopen(index, after: .zero, &context)
     case .refused: reopen(index, after: WatchClient.refusalPause, &context)
-    case .requestArrived, .windowOpened, .stalledResponseArrived, .progress:
+    case .requestArrived, .windowOpened, .heldResponseArrived, .progress:
       handleAtMember(event, &context)
     }
   }
@@ -181,7 +181,7 @@ struct WatchClients: ClientKind {
     (clients[client].member, clients[client].attempt.clientStream) = (stream.member, stream)
     guard
       let arrival = transmit(
-        Engine.requestBytes, .out, of: client, ifHeld: .requestArrived, &context)
+        Engine.etcdRequestBytes, .out, of: client, ifHeld: .requestArrived, &context)
     else { return context.startAcknowledgmentTimeout(of: stream.subchannel) }
     let delivery = clients[client].requestHop.delivery(of: arrival)
     context.schedule(event(.requestArrived, of: client), for: stream.member, at: delivery)
@@ -194,11 +194,17 @@ struct WatchClients: ClientKind {
     _ context: inout ClientContext
   ) -> SimTime? {
     let socket = context.clients[clients[client].subchannel].connection
-    if let arrival = context.engine.send(bytes: bytes, over: socket, direction) { return arrival }
+    if clients[client].attempt.held.isEmpty,
+      let arrival = context.engine.send(bytes: bytes, over: socket, direction)
+    {
+      return arrival
+    }
     context.engine.hold(
       bytes: bytes, in: socket, direction, for: context.engine.clientActor(clients[client].load),
       arrival: event(kind, of: client))
-    context.startPingTimeout(of: clients[client].subchannel)
+    if context.hasBrokenConnection(clients[client].subchannel) {
+      context.startPingTimeout(of: clients[client].subchannel)
+    }
     return nil
   }
 

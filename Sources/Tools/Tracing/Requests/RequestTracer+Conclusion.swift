@@ -152,7 +152,7 @@ extension RequestTracer {
     if let lane = step.step.shape.lanes.last, log.timeDown(lane, in: step.start..<step.end) > 0 {
       return "the paused \(log.name(of: MemberIndex(lane))) to resume"
     }
-    if step.followsTimeout { return "TCP's slow start after the cut" }
+    if let wait = step.windowWait { return wait }
     if log.plan.losesPackets { return "messages that are retransmitted or queued" }
     return request.kind.isWrite && load.valueSize >= 50_000
       ? "sending \(Int64(load.valueSize).grouped) bytes with limited bandwidth"
