@@ -19,7 +19,7 @@ final class SizeTests: XCTestCase {
         leader: 0)
     ]
     builder.loads = [
-      PlanBuilder.load(region: 0, .fixed(gap: .seconds(1)), operation, valueSize: bytes)
+      PlanBuilder.load(region: 0, .fixed(gap: .seconds(3)), operation, valueSize: bytes)
     ]
     builder.loads[0].keysExist = operation != .put
     let result = try Experiment(plan: builder.plan).run(seed: 1)

@@ -62,6 +62,7 @@ extension Engine {
         return (ofAppends ? runtimes[member].appendsToPeer : runtimes[member].toPeer)[reader]
       }
     }
+    if plan.links.contains(where: { $0.lossPartsPerMillion == 1_000_000 }) { updateConnections() }
   }
 }
 

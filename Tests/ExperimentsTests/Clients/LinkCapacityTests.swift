@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
@@ -8,7 +9,7 @@ final class LinkCapacityTests: XCTestCase {
     try simulate(
       yaml: """
         duration: 20s
-        warmup: 2s
+        warmup: 0s
         regions: [home, far]
         network: { jitter: none }
         links: [{ between: [home, far], rtt: 80ms\(link) }]
@@ -33,6 +34,28 @@ final class LinkCapacityTests: XCTestCase {
     let outcome = try run("home: 1", link: ", bandwidth: 2Mbit/s", "load: [{ \(load) }]")
     XCTAssertEqual(outcome.sum(.operationsFailed), 0)
     XCTAssertLessThan(outcome.seconds(.writeLatency), 0.3)
+  }
+
+  /// Lists of 2.2 MB need 11 s each at 200 kB/s, so eight clients do not get eight in 20 s.
+  func testLargeResponsesShareTheirConnection() throws {
+    let keys = "keys: { count: 220, exist: true }, valueSize: 10kB"
+    let load = "from: far, operation: serializableRange, \(keys), clients: 8, timeout: 200s"
+    let outcome = try run("home: 1", link: ", loss: 1%", "load: [{ \(load) }]")
+    XCTAssertEqual(outcome.sum(.operationsSucceeded), 1)
+  }
+
+  func testABacklogIsBlamedOnTheLossThatBuiltIt() throws {
+    let outcome = try run(
+      "home: 1, far: 2",
+      """
+      load: [{ from: home, arrivals: { fixed: 40/s }, valueSize: 10kB }]
+      faults: [{ at: 3s, for: 6s, kind: linkLoss, between: [home, far], loss: 3% }]
+      """)
+    func longestWait(_ kind: QueueKind) -> Int64 {
+      outcome.histogram(.queueWait, filter: Labels([.init(.kind, kind.rawValue)])).max
+    }
+    XCTAssertGreaterThan(longestWait(.packetLoss), 3_000_000_000)
+    XCTAssertLessThan(longestWait(.slowStart), 1_000_000_000)
   }
 
   /// One response in each round trip would fall behind by many seconds.

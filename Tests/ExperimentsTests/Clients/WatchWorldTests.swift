@@ -114,10 +114,11 @@ final class WatchWorldTests: XCTestCase {
     let result = try Experiment(plan: builder.plan).run(seed: 2)
     XCTAssertEqual(result.violations, [])
     XCTAssertEqual(count(result, .watchRelists), 1)
-    // To the member it is bound to and back, and a round to prove that it leads.
+    // To the member it is bound to and back, a round to prove that it leads, and one more round
+    // trip for the slow start of the new connection.
     let found = result.histogram(.watchRelistTime)
     XCTAssertEqual(found.count, 1)
-    XCTAssertEqual(Double(found.max) / 1_000_000, 80, accuracy: 0.2)
+    XCTAssertEqual(Double(found.max) / 1_000_000, 120, accuracy: 0.2)
   }
 
   func testProgressIsToldWhenNothingHappens() throws {

@@ -53,8 +53,8 @@ public struct Connection: Sendable {
   public private(set) var lastStall: Range<SimTime> = SimTime.zero..<SimTime.zero
   /// The latest time at which a direction began to flow after a stall; zero for never.
   public private(set) var lastResumption: SimTime = .zero
-  /// The latest time until which a message has waited for the window on a path without loss.
-  public private(set) var lastWindowWait: SimTime = .zero
+  /// Why a message has last had to wait, and until when; nil if none has.
+  public private(set) var lastWait: (cause: Congestion.DelayCause, until: SimTime)?
 
   init(
     _ role: Role, over paths: RoundTripPath, to member: MemberIndex, isReliable: Bool,
@@ -258,11 +258,16 @@ public struct Connection: Sendable {
     for i in senders.indices {
       let (paths, since) = (senders[i].flow.paths, senders[i].oldestQueued)
       network.setBlocked(!isFlowing || now - (since ?? now) > Engine.queueLimit, paths.out)
-      guard let since, let end = senders[i].deadline, !isBackingOff || !senders[i].flow.isStalled
+      guard let since, let end = senders[i].deadline, !isBackingOff || !senders[i].flow.isStalled,
+        var cause = network.causeOfWait(
+          on: paths, windowPackets: senders[i].flow.window.packets, at: now)
       else { continue }
-      let cause = network.recordWait(
-        on: paths, since: since, until: end, windowPackets: senders[i].flow.window.packets, at: now)
-      if cause == .slowStart || cause == .window { lastWindowWait = end }
+      // A backlog that loss has built drains through the window that the loss has left.
+      if cause == .slowStart, let lastWait, lastWait.cause == .loss, now <= lastWait.until {
+        cause = .loss
+      }
+      network.recordWait(on: paths.out, since: since, until: end, by: cause, at: now)
+      lastWait = (cause, end)
     }
   }
 }

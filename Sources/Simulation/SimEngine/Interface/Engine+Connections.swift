@@ -9,14 +9,16 @@ extension Engine {
     onReset: some EventPayload, for actor: ActorID
   ) -> ConnectionID {
     let isReliable = isAlwaysReliable || network.isReliable(paths)
-    return connections.add(
+    let id = connections.add(
       Connection(
         .client(onReset: OwnerEvent(onReset), actor: actor), over: paths, to: member,
         isReliable: isReliable, network))
+    connections.updateCut(of: id, heartbeat: nil, at: now)
+    return id
   }
 
-  /// Sends `bytes` if their arrival is known now, and returns it. A bulk transfer shares the link
-  /// with later messages instead of delaying them.
+  /// Sends `bytes` if their arrival is known now, and returns it. A bulk transfer delays only
+  /// later ones, because HTTP/2 interleaves it with small messages.
   public mutating func send(
     bytes: Int, over id: ConnectionID, _ direction: ConnectionDirection, isBulk: Bool = false
   ) -> SimTime? {
@@ -27,7 +29,11 @@ extension Engine {
     guard isBulk || !connections[id].isReliable, connections[id].isFlowing,
       !runtimes[connections[id].member].isDestroyed
     else { return nil }
-    return send(bytes: bytes, on: connections[id].path(direction), as: .client, isBulk: isBulk)
+    let path = connections[id].path(direction)
+    guard isBulk else { return send(bytes: bytes, on: path, as: .client) }
+    countTraffic(bytes: bytes, messages: 1, on: path, as: .client)
+    let outcome = connections.network.sendBulk(on: path, bytes: bytes, shareWindow: true, at: now)
+    return if case .arrives(let arrival) = outcome { arrival } else { nil }
   }
 
   /// Leaves a message with its connection. Returns false if that is closed or unreliable. Otherwise

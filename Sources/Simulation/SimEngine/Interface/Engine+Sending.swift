@@ -72,7 +72,7 @@ extension Engine {
     network.count(packets: 1, bytes: bytes, on: path)
   }
 
-  @inline(__always) private mutating func countTraffic(
+  @inline(__always) mutating func countTraffic(
     bytes: Int, messages: Int, on path: PathID, as kind: TrafficKind
   ) {
     guard let link = network.interRegionLink(of: path) else {

@@ -53,11 +53,14 @@ extension Engine {
       && !connections[stream(from: peer, to: member)].isBackingOff
   }
 
-  /// Returns whether `leader` is connected to `peer`, and neither has to use the pipeline.
+  /// Returns whether `leader` is connected to `peer`, and no cut has left them to the pipeline.
   private func isReplicating(to peer: MemberIndex, from leader: MemberIndex) -> Bool {
     guard peer != leader else { return true }
     let streams = [stream(from: leader, to: peer), stream(from: peer, to: leader)]
-    return isConnected(peer, to: leader) && streams.allSatisfy { connections[$0].isOpen }
+    let areOpenOrLossy = streams.allSatisfy {
+      connections[$0].isOpen || !network.quality(of: connections[$0].paths).isLossless
+    }
+    return isConnected(peer, to: leader) && areOpenOrLossy
       && !connections[stream(from: leader, to: peer, ofAppends: true)].isBackingOff
   }
 

@@ -75,24 +75,24 @@ extension Network {
     return false
   }
 
-  /// Records that a message has been waiting `since` an earlier time, and will still wait at `end`.
-  /// Its connection has a congestion window of `windowPackets`. Returns the cause; nil for a cut.
-  mutating func recordWait(
-    on paths: RoundTripPath, since: SimTime, until end: SimTime, windowPackets: Int, at now: SimTime
-  ) -> Congestion.DelayCause? {
+  /// Returns why a message waits for a congestion window of `windowPackets`; nil for a cut.
+  func causeOfWait(on paths: RoundTripPath, windowPackets: Int, at now: SimTime) -> Congestion
+    .DelayCause?
+  {
     guard !isCut(paths.out), !isCut(paths.back) else { return nil }
     let (link, quality) = (streams[Int(paths.out.index)].link, quality(of: paths))
-    let queue = max(.zero, links[link].busyUntil - now)
-    let cause: Congestion.DelayCause
-    if !quality.isLossless {
-      cause = .loss
-    } else if queue > roundTrip(of: paths.out) {
-      cause = .bandwidth
-    } else {
-      cause = windowPackets >= quality.window / Packets.payload ? .window : .slowStart
-    }
-    let start = cause == .bandwidth ? since - queue : since
-    congestion.recordWait(since: start, until: end, by: cause, on: link, at: now)
-    return cause
+    guard quality.isLossless else { return .loss }
+    if links[link].busyUntil - now > roundTrip(of: paths.out) { return .bandwidth }
+    return windowPackets >= quality.window / Packets.payload ? .window : .slowStart
+  }
+
+  /// Records that a message has been waiting `since` an earlier time, and will still wait at `end`.
+  mutating func recordWait(
+    on id: PathID, since: SimTime, until end: SimTime, by cause: Congestion.DelayCause,
+    at now: SimTime
+  ) {
+    let link = streams[Int(id.index)].link
+    let queue = cause == .bandwidth ? links[link].busyUntil - now : .zero
+    congestion.recordWait(since: since - queue, until: end, by: cause, on: link, at: now)
   }
 }

@@ -71,6 +71,8 @@ public struct Network: Sendable {
     var loss: Draws
     /// The arrival time of the last packet. On a reliable path, later packets cannot overtake it.
     var lastArrival = SimTime.zero
+    /// The time until which the latest large transfer needs its window.
+    var bulkEnd: SimTime = .zero
     /// The number of faults that currently cut the path.
     var cuts = 0
     /// The start of the current cut.
@@ -206,10 +208,12 @@ public struct Network: Sendable {
 
   /// Sends a large transfer, such as a snapshot, on a separate connection that does not delay the
   /// path's packets. It queues behind earlier transfers, and is limited by the link's bandwidth and
-  /// by one TCP window per round trip.
+  /// by one TCP window per round trip. Transfers that `shareWindow` take turns at one window.
   ///
   /// Deviation: real connections share a link, so that packets beside a transfer wait a little.
-  public mutating func sendBulk(on id: PathID, bytes: Int, at now: SimTime) -> SendOutcome {
+  public mutating func sendBulk(
+    on id: PathID, bytes: Int, shareWindow: Bool = false, at now: SimTime
+  ) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
     traffic[link].packets += 1
@@ -226,7 +230,10 @@ public struct Network: Sendable {
       let trip = roundTrip(ofStream: i)
       let kept = TCPEstimate.windowUnderLoss(
         of: window, loss: lossPartsPerMillion(ofStream: i), roundTrip: trip)
-      let length = TCPEstimate.transferTime(of: bytes, window: kept, roundTrip: trip) - trip
+      let start = shareWindow ? max(now, streams[i].bulkEnd) : now
+      streams[i].bulkEnd =
+        start + TCPEstimate.transferTime(of: bytes, window: kept, roundTrip: trip)
+      let length = streams[i].bulkEnd - now - trip
       congestion.record(
         length, by: lossPartsPerMillion(ofStream: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))

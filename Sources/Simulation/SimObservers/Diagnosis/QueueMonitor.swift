@@ -115,15 +115,17 @@ struct QueueMonitor: Sendable {
     let members = engine.groups[cluster].members
     let regions = members.map { engine.region(of: $0) }
     let served = zip(members, regions).filter { !absent.contains($0.0) }.map(\.1)
-    // At most, a value crosses one link once for each member and each watcher.
     let watchers = engine.plan.loads.reduce(0) { count, load in
       guard case .closed(let clients, _) = load.arrivals,
         load.mix.contains(where: { $0.operation == .watch })
       else { return count }
       return count + clients
     }
-    let mostBytes = byteRates[cluster] * Double(members.count + watchers)
     return links.filter { queue, _ in
+      // At most, a value crosses a link once for its request, and once for each member at the
+      // link's end and each watcher.
+      let crossings = 1 + regions.count { $0 == queue.to } + watchers
+      let mostBytes = byteRates[cluster] * Double(crossings)
       let ends = [queue.from, queue.to].filter(regions.contains)
       let link = queue.from * engine.network.regionCount + queue.to
       // The load does not limit what a federation sends between its clusters.
