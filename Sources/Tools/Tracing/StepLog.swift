@@ -122,9 +122,12 @@ final class StepLog {
   /// its sender.
   func splitOffStall(of connection: ConnectionID, from message: TracedStep) {
     precondition(steps.last === message, "the message is not the latest step")
-    if run.engine.connections[connection].lastWindowWait.nanoseconds > message.start {
-      let followsCut = run.engine.connections[connection].lastResumption > .zero
-      message.windowWait = followsCut ? "TCP's slow start after the cut" : "TCP's window"
+    if let wait = run.engine.connections[connection].lastWait,
+      wait.until.nanoseconds > message.start
+    {
+      let cut = run.engine.connections[connection].lastResumption > .zero ? " after the cut" : ""
+      message.windowWait =
+        [.window: "TCP's window", .slowStart: "TCP's slow start\(cut)"][wait.cause]
     }
     let stall = run.engine.connections[connection].lastStall
     let released = stall.upperBound.nanoseconds

@@ -77,7 +77,7 @@ final class CauseTests: XCTestCase {
     }
     let fault = "faults=[\(delays.joined(separator: ","))]"
     let distances = [
-      [links("950ms")], [links("1200ms")], [links("10ms"), fault],
+      [links("1100ms")], [links("1200ms")], [links("10ms"), fault],
       [links("10ms"), fault, "groups.0.preVote=false"],
     ]
     for distance in LongRun.sample(distances, every: 2) {

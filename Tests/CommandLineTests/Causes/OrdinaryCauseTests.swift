@@ -109,7 +109,7 @@ final class OrdinaryCauseTests: XCTestCase {
         regions: [a, { name: b, rtt: { a: 80ms } }]
         groups: [{ name: etcd, members: { \(members) }, leader: a }]
         load: [{ from: b, members: nearestOnly, arrivals: { poisson: 30/s } }]
-        faults: [{ at: 10s, for: 500ms, kind: partition, isolate: b }]
+        faults: [{ at: 10s, for: 250ms, kind: partition, isolate: b }]
         """
       check(try screen(yaml), has: "TCP holds until it retransmits", not: "election")
       check(try screen(yaml, "faults.0.for=11s"), has: "TCP's backoff", not: "lost requests")

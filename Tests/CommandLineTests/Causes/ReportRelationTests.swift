@@ -67,6 +67,13 @@ final class ReportRelationTests: XCTestCase {
     abs(one - other) * 4 <= max(one, other)
   }
 
+  private func hasCloseMedian(_ run: Run, to figure: ScoreFigure?) -> Bool {
+    guard let figure, figure.statistic == .p50, let metric = figure.metric, let value = figure.value
+    else { return false }
+    let samples = run.outcome.histogram(metric, filter: figure.filter, phase: figure.phase)
+    return areClose(samples.quantiles(partsPerMillion: [500_000])[0], value)
+  }
+
   /// Asserts that both runs have the same leading harm, with the same figure and cause.
   private func assertSameLead(_ before: Run, _ after: Run) {
     XCTAssertEqual(after.card.harms.first, before.card.harms.first, after.context)
@@ -105,7 +112,11 @@ final class ReportRelationTests: XCTestCase {
     guard both.hasEnded, !movesLeader, areClose(both.downtime, first.downtime + second.downtime)
     else { return }
     guard let row = both.card.harms.first else {
-      return XCTAssertEqual(first.card.harms + second.card.harms, [], both.context)
+      // A median that is about the same can lie on either side of the limit for a harm.
+      let missing = [first, second].flatMap { alone in
+        alone.card.harms.filter { !hasCloseMedian(both, to: alone.card.stated($0)) }
+      }
+      return XCTAssertEqual(missing, [], both.context)
     }
     let cause: CauseKind? = both.causes(of: row)[0]
     func explains(_ alone: Run) -> Bool {

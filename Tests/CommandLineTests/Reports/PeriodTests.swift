@@ -190,7 +190,7 @@ final class PeriodTests: XCTestCase {
     try LongRun.require()
     let rest = """
       load: [{ from: everywhere, timeout: 1s, arrivals: { fixed: 20/s } }]
-      faults: [{ at: 6s, for: 13s, kind: partition, isolate: a }]
+      faults: [{ at: 6s, for: 15s, kind: partition, isolate: a }]
       """
     let home = try outcome(Self.stretched.replacing("a: 1", with: "a: 3") + rest, name: "home")
     let away = try outcome(

@@ -94,7 +94,7 @@ final class TraceDrawingTests: XCTestCase {
       PrintedTrace.of(scenario(faults: loss), ["--at", "3s", "--from", "near"]))
     XCTAssertEqual(trace.region, "near")
     XCTAssertEqual(trace.error, "context deadline exceeded")
-    XCTAssertTrue(trace.steps.contains { $0.kind == "forward" && $0.lost })
+    XCTAssertTrue(trace.steps.contains { $0.kind == "held" })
     XCTAssertTrue(trace.conclusion.contains("home-a, which never handles it"), trace.conclusion)
   }
 

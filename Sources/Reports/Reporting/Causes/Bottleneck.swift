@@ -28,7 +28,8 @@ struct Bottleneck {
     kind = longest.kind
     meanWait = longest.waits.mean
     let alike = queues.filter { $0.kind == longest.kind }.map { $0.ends.sorted() }.distinct
-    let isOneOfSeveral = [.linkDelay, .slowDisk].contains(kind) && alike.count > 1
+    let isOneOfSeveral =
+      [.linkDelay, .slowDisk, .window, .slowStart].contains(kind) && alike.count > 1
     cause = kind.cause(between: isOneOfSeveral ? [] : longest.ends, in: outcome)
   }
 
@@ -76,6 +77,7 @@ extension QueueKind {
     func named(_ text: String, _ setting: Setting?) -> RootCause {
       RootCause(.queue(self), text, setting, naming: ends)
     }
+    let links = ends.isEmpty ? "the links" : "the link\(location)"
     return switch self {
     case .linkDelay where ends.count == 2:
       RootCause(
@@ -99,8 +101,8 @@ extension QueueKind {
     case .diskThroughput: named("disk throughput\(location)", .diskThroughput)
     case .slowDisk: named("the slowed-down disk\(location)", .faultDiskDelay)
     case .bandwidth: named("the bandwidth of the link\(location)", .bandwidth)
-    case .window: named("the TCP window of the link\(location)", .window)
-    case .slowStart: named("TCP's slow start on the link\(location)", nil)
+    case .window: named("the TCP window of \(links)", .window)
+    case .slowStart: named("TCP's slow start on \(links)", nil)
     case .packetLoss:
       named(
         "packet loss on the link\(location)",

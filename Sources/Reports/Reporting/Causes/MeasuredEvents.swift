@@ -163,6 +163,13 @@ struct MeasuredEvents {
       }
       return !row.isNormal && limits > outcome.total(.lagShare) / 2 ? overload.cause : nil
     }
+    // Flow control keeps most of a watch's backlog at the member, so the link's queue stays short.
+    if row == .watchLongest || row.measured?.quantity == .watch && !row.isNormal {
+      let scope = CauseScope(phases: [.fault])
+      return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 2) {
+        $0 == .packetLoss
+      }?.cause
+    }
     guard let measured = row.measured, measured.quantity.isRequest, measured.quantity != .call,
       !row.isNormal
     else { return nil }

@@ -160,7 +160,9 @@ final class WritePath: RaftPath {
         return "\(log.name(of: server)) "
           + (isLeaderless ? "knows no leader to forward it to." : "does not pass it to a leader.")
       }
-      if isForwardHeld {
+      // A stream to a process that has died delivers nothing.
+      let stream = log.run.engine.stream(from: proposer, to: forwardedTo)
+      if isForwardHeld, !log.run.engine.connections[stream].isHalfOpen {
         return "\(log.name(of: proposer)) forwards it to \(log.name(of: forwardedTo)), but it "
           + "still waits for TCP's next retransmission, so it can commit later."
       }
