@@ -102,6 +102,20 @@ final class OrdinaryCauseTests: XCTestCase {
     check(try screen(yaml, "kubernetes.etcdServers=all"), has: "No request fails", not: "backoff")
   }
 
+  func testAWatchThatItsLinkCannotCarryBlamesThatLink() throws {
+    let yaml = """
+      duration: 20s
+      regions: [a, { name: b, rtt: { a: 80ms } }]
+      groups: [{ name: etcd, members: { a: 1 } }]
+      load:
+        - { name: writes, from: a, valueSize: 40kB, arrivals: { fixed: 20/s } }
+        - { name: watch, from: b, operation: watch, objects: any, clients: 1 }
+      """
+    check(try screen(yaml, "network.loss=3%"), has: "packet loss", not: "CPU")
+    let narrow = try screen(yaml, "network.loss=0.0001%", "network.window=16KiB")
+    check(narrow, has: "TCP window", not: "packet loss")
+  }
+
   func testRetransmissionExplainsShortCutsAndTheWaitAfterLongOnes() throws {
     for members in ["a: 2, b: 1", "a: 3"] {
       let yaml = """

@@ -279,12 +279,22 @@ struct LatencyCauses {
         : RootCause(.slowResponses, "the wait within the etcd member", nil)
     case .fanOut where settings[.watchProcessing] != nil:
       return RootCause(.latency(factor), "watchers that read events too slowly", .watchProcessing)
-    case .fanOut where queue([.largeValues], explaining: time, split) == nil && phase != .normal:
-      return RootCause(.unexplainedTime, "the wait of events at the watchers' member", nil)
-    case .fanOut:
-      return RootCause(
-        .latency(factor), "the member's CPU, which encodes each event for every watcher",
-        .watchEvent)
+    case .fanOut: return causeOfFanOut(time, split)
     }
+  }
+
+  /// Returns why watch events have spent `time` at their member.
+  private func causeOfFanOut(_ time: Int64, _ split: WhySplit) -> RootCause {
+    if queue([.largeValues], explaining: time, split) == nil {
+      // Flow control keeps the backlog of a slow link at the member, so any lasting queue counts.
+      let onLink = queue([.packetLoss, .bandwidth, .window], explaining: 1_000_000_000, split)
+      if let onLink, time > 100_000_000 { return onLink }
+      guard phase == .normal else {
+        return RootCause(.unexplainedTime, "the wait of events at the watchers' member", nil)
+      }
+    }
+    return RootCause(
+      .latency(.fanOut), "the member's CPU, which encodes each event for every watcher", .watchEvent
+    )
   }
 }

@@ -167,7 +167,7 @@ struct MeasuredEvents {
     if row == .watchLongest || row.measured?.quantity == .watch && !row.isNormal {
       let scope = CauseScope(phases: [.fault])
       return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 2) {
-        $0 == .packetLoss
+        [.packetLoss, .bandwidth, .window].contains($0)
       }?.cause
     }
     guard let measured = row.measured, measured.quantity.isRequest, measured.quantity != .call,

@@ -81,9 +81,9 @@ extension Network {
   {
     guard !isCut(paths.out), !isCut(paths.back) else { return nil }
     let (link, quality) = (streams[Int(paths.out.index)].link, quality(of: paths))
-    guard quality.isLossless else { return .loss }
     if links[link].busyUntil - now > roundTrip(of: paths.out) { return .bandwidth }
-    return windowPackets >= quality.window / Packets.payload ? .window : .slowStart
+    if windowPackets >= quality.window / Packets.payload { return .window }
+    return quality.isLossless ? .slowStart : .loss
   }
 
   /// Records that a message has been waiting `since` an earlier time, and will still wait at `end`.
