@@ -58,7 +58,11 @@ struct Attributor {
     guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
       let tail = sum.parts.mean(from: 985_000, to: 995_000)
     else { return nil }
-    let load = loads[own[0]]
+    // Another load of the region, such as a watcher, can use another member.
+    let sender = own.first { index in
+      clients.loads[index].parts.all.contains { $1.breakdowns[operation.index].parts.count > 0 }
+    }
+    let load = loads[sender ?? own[0]]
     let isWrite = operation == .write || operation == .update
     let group = groups[
       (isWrite && load.plan.apiServerZone == nil ? plan.federation?.owner : nil) ?? load.cluster]

@@ -116,6 +116,18 @@ final class OrdinaryCauseTests: XCTestCase {
     check(narrow, has: "TCP window", not: "packet loss")
   }
 
+  func testAWatcherAtAnotherMemberDoesNotHideTheTripToTheLeader() throws {
+    let yaml = """
+      duration: 8s
+      regions: [a, { name: b, rtt: { a: 80ms } }]
+      groups: [{ name: etcd, members: { a: 2, b: 1 }, leader: a }]
+      load:
+        - { name: watch, from: b, operation: watch, objects: any, clients: 1, member: a-a }
+        - { name: writes, from: b, arrivals: { fixed: 30/s } }
+      """
+    check(try screen(yaml), has: "round trip to the etcd leader", not: "delays on the way")
+  }
+
   func testRetransmissionExplainsShortCutsAndTheWaitAfterLongOnes() throws {
     for members in ["a: 2, b: 1", "a: 3"] {
       let yaml = """

@@ -54,7 +54,7 @@ struct Flight: Sendable {
   /// Whether everything that was sent arrives and will be acknowledged.
   var isSafe: Bool { gaps.isEmpty && (isEmpty || bursts[bursts.endPosition - 1].isAcknowledged) }
 
-  /// The time at which the next acknowledgment reaches the sender; nil if none is under way.
+  /// The time at which the next acknowledgment reaches the sender; nil if none is pending.
   @inline(__always) var nextAcknowledgment: SimTime? {
     guard acknowledgmentCount > 0 else { return nil }
     var position = bursts.startPosition
@@ -110,7 +110,7 @@ struct Flight: Sendable {
     return filled
   }
 
-  /// Removes the bursts of which the next acknowledgment tells. One must be under way.
+  /// Removes the bursts that the next acknowledgment covers. One must be pending.
   @inline(__always) mutating func takeAcknowledgment() -> Report {
     var (delivered, firstSent, lossSent) = (0, SimTime.zero, SimTime?.none)
     while let burst = bursts.popFirst() {
@@ -121,7 +121,7 @@ struct Flight: Sendable {
       acknowledgmentCount -= 1
       return Report(burst: burst, delivered: delivered, firstSent: firstSent, lossSent: lossSent)
     }
-    preconditionFailure("no acknowledgment is under way")
+    preconditionFailure("no acknowledgment is pending")
   }
 
   mutating func loseAcknowledgments() {

@@ -14,7 +14,7 @@ struct Handshake: Sendable {
   }
 
   /// Returns nil while the dial goes on. Linux repeats its first SYNs every second
-  /// (tcp_syn_linear_timeouts), and etcd dials anew before those have run out.
+  /// (tcp_syn_linear_timeouts), and etcd dials again before those have run out.
   mutating func advance(over paths: RoundTripPath, _ network: inout Network, at now: SimTime)
     -> Outcome?
   {

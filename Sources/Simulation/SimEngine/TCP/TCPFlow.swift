@@ -309,7 +309,7 @@ struct TCPFlow: Sendable {
     return min(until, next ?? until)
   }
 
-  /// The time of the probe or the timeout. Neither fires while an acknowledgment is under way,
+  /// The time of the probe or the timeout. Neither fires while an acknowledgment is pending,
   /// because Linux undoes a timeout that proves needless (RFC 5682).
   private var timerExpiry: SimTime? {
     guard let oldest = flight.oldestSent, flight.nextAcknowledgment == nil else { return nil }

@@ -87,7 +87,7 @@ struct TCPSender<Message: Sendable>: Sendable {
     waiting.append(Entry(message: message, bytes: bytes, queuedAt: now, expiresAt: expiresAt))
   }
 
-  /// Loses the acknowledgments that are under way, because their path is cut `now`.
+  /// Loses the acknowledgments that are in flight, because their path is cut `now`.
   mutating func loseAcknowledgments(at now: SimTime) { flow.loseAcknowledgments(at: now) }
 
   /// Takes the acknowledgment that data in the other direction brings at `time`.
