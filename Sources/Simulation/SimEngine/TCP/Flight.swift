@@ -124,6 +124,14 @@ struct Flight: Sendable {
     preconditionFailure("no acknowledgment is pending")
   }
 
+  /// Lets an acknowledgment for the bursts that have arrived reach the sender at `time`.
+  mutating func acknowledgeArrived(at time: SimTime) {
+    precondition(acknowledgmentCount == 0, "an acknowledgment overtook another")
+    let positions = bursts.startPosition..<bursts.endPosition
+    guard let last = positions.last(where: { !bursts[$0].isLost }) else { return }
+    (bursts[last].acknowledgedAt, acknowledgmentCount) = (time, 1)
+  }
+
   mutating func loseAcknowledgments() {
     for position in bursts.startPosition..<bursts.endPosition {
       bursts[position].acknowledgedAt = .distantFuture

@@ -130,10 +130,11 @@ struct TCPFlow: Sendable {
   /// The number of bytes that may leave now.
   ///
   /// A real window counts packets, however small. On a healthy path, it soon grows to what the
-  /// sender needs, so there small messages count only by their bytes.
+  /// sender needs, so there small messages count only by their bytes, unless losses have left the
+  /// window below its initial size.
   @inline(__always) private var room: Int {
     let advertised = quality.window - flight.bytes
-    if quality.isLossless, isOpen {
+    if quality.isLossless, isOpen, window.packets >= CongestionWindow.initial {
       guard quality.window != .max || window.hasMetLoss else { return .max }
       return min(advertised, window.packets * Packets.payload - flight.bytes)
     }
@@ -234,9 +235,11 @@ struct TCPFlow: Sendable {
   }
 
   /// Takes the acknowledgment that data in the other direction brings at `time`. It ends a stall in
-  /// which only acknowledgments were lost.
+  /// which only acknowledgments were lost. In any other, it makes room for new packets, and its
+  /// long round trip raises the timeout.
   mutating func expectAcknowledgment(at time: SimTime) {
-    guard isStalled, flight.firstMissing == nil, flight.nextAcknowledgment == nil else { return }
+    guard isStalled, flight.nextAcknowledgment == nil else { return }
+    guard flight.firstMissing == nil else { return flight.acknowledgeArrived(at: time) }
     flight.abandon()
     let burst = Flight.Burst(
       bytes: 0, packets: 0, sent: time - roundTrip, isLost: false, acknowledgedAt: time,
