@@ -55,6 +55,19 @@ struct ConnectionDriver {
         writeTimeout: writeTimeout, silence: silence, table.network))
   }
 
+  /// Opens a connection between clusters from region 0 to region 1.
+  mutating func openRemote(pings: PingTimer? = nil, userTimeout: SimDuration? = nil) -> ConnectionID
+  {
+    struct Reset: EventPayload { var digestCode: UInt8 { 0 } }
+    let out = table.network.open(from: Self.station(0), to: Self.station(1))
+    let back = table.network.open(from: Self.station(1), to: Self.station(0))
+    return table.add(
+      Connection(
+        .remote(onReset: OwnerEvent(Reset()), actor: ActorID(0)), over: (out, back),
+        to: MemberIndex(1), isReliable: true, userTimeout: userTimeout, pings: pings, table.network)
+    )
+  }
+
   /// Sends a message with `bytes` of payload, on the pipeline if its stream is closed.
   mutating func send(bytes: Int = 100, over id: ConnectionID, expiresAt: SimTime = .distantFuture) {
     let (number, size) = (sendTimes.count, bytes + Packets.header)
@@ -108,6 +121,7 @@ struct ConnectionDriver {
       case .output(let output):
         if case .writerFailed = output { failures.append((true, now.inSeconds)) }
         if case .readerFailed = output { failures.append((false, now.inSeconds)) }
+        if case .writerFailed = output, table[id].isRemote { table.close(id, at: now) }
         peers?.handle(output, of: id, &table, at: now)
       }
     }

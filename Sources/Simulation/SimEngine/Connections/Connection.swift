@@ -1,7 +1,7 @@
 import FedsimSimKernel
 
-/// A TCP connection to a member, and each that replaces it. It decides when each of its messages
-/// arrives, and when it ends.
+/// A TCP connection, and each that replaces it. It decides when each of its messages arrives, and
+/// when it ends.
 ///
 /// A message that neither waits nor loses a packet is sent at once, and costs no timer. The
 /// connection holds any other, and reports it exactly once: with its arrival, or as lost. The
@@ -10,6 +10,9 @@ public struct Connection: Sendable {
   enum Role: Sendable {
     /// A client's connection carries both directions. `onReset` tells it that TCP has ended it.
     case client(onReset: OwnerEvent, actor: ActorID)
+    /// A connection between clusters is like that of a client. But it outlives a member, and a
+    /// request dials it when it is closed.
+    case remote(onReset: OwnerEvent, actor: ActorID)
     /// A stream between members is dialed by its reader, and carries no data back.
     case stream(writer: MemberIndex)
     /// A connection of the pipeline carries one message at a time.
@@ -28,9 +31,12 @@ public struct Connection: Sendable {
     case answered
   }
 
+  /// The time after which Linux stops repeating a SYN (tcp_syn_retries).
+  private static let longestDial: SimDuration = .seconds(131)
+
   let role: Role
   public let paths: RoundTripPath
-  /// The member at the end of `paths.out`.
+  /// The member at the end of `paths.out`, or a member of the cluster there.
   let member: MemberIndex
   /// Whether lost messages are sent again. On a link in `datagram` mode, only a watch does that.
   let isReliable: Bool
@@ -46,6 +52,7 @@ public struct Connection: Sendable {
   private var awaitsAnswer: Bool = false
   private var handshake: Handshake?
   private var silence: SilenceTimer?
+  private var pings: PingTimer?
   /// The time of the heartbeat with which an idle stream will meet the current cut.
   private var nextHeartbeat: SimTime?
   /// The latest period in which the connection was stalled. A current one ends in the distant
@@ -58,17 +65,24 @@ public struct Connection: Sendable {
 
   init(
     _ role: Role, over paths: RoundTripPath, to member: MemberIndex, isReliable: Bool,
-    writeTimeout: SimDuration? = nil, silence: SilenceTimer? = nil, _ network: Network
+    writeTimeout: SimDuration? = nil, userTimeout: SimDuration? = nil, silence: SilenceTimer? = nil,
+    pings: PingTimer? = nil,
+    _ network: Network
   ) {
     (self.role, self.paths, self.member) = (role, paths, member)
-    (self.isReliable, self.silence) = (isReliable, silence)
-    var directions = [paths]
-    if case .client = role { directions.append((out: paths.back, back: paths.out)) }
+    (self.isReliable, self.silence, self.pings) = (isReliable, silence, pings)
+    let directions =
+      switch role {
+      case .client, .remote: [paths, (out: paths.back, back: paths.out)]
+      case .stream, .pipeline: [paths]
+      }
     senders = ContiguousArray(
       directions.map {
         let host = Draws(seed: network.seed, .tickPhase, network.source(of: $0.out).key, 4)
         let timers = KernelTimers(uptime: host.phase(below: .seconds(3_600)))
-        return TCPSender(TCPFlow(over: $0, timers: timers, network), writeTimeout: writeTimeout)
+        return TCPSender(
+          TCPFlow(over: $0, timers: timers, network), writeTimeout: writeTimeout,
+          userTimeout: $0 == paths ? userTimeout : nil)
       })
   }
 
@@ -77,9 +91,25 @@ public struct Connection: Sendable {
   /// The member that writes to it; nil for the connection of a client.
   var writer: MemberIndex? {
     switch role {
-    case .client: nil
+    case .client, .remote: nil
     case .stream(let writer), .pipeline(let writer): writer
     }
+  }
+
+  var isOfClient: Bool { if case .client = role { true } else { false } }
+  var isRemote: Bool { if case .remote = role { true } else { false } }
+
+  /// Whether the client waits for an answer to its SYN.
+  public var isDialing: Bool { handshake?.isAnswered == false }
+
+  /// The time of the next retransmission in a stalled direction; nil if there is none.
+  public var nextRetransmission: SimTime? {
+    senders.filter(\.flow.isStalled).compactMap(\.flow.deadline).min()
+  }
+
+  /// The latest time at which the client gets a part of a response that is still incomplete.
+  public var lastPartialResponse: SimTime {
+    senders[ConnectionDirection.back.rawValue].partialArrival.time
   }
 
   /// Whether it is open, and no cut keeps its messages from leaving.
@@ -108,7 +138,7 @@ public struct Connection: Sendable {
 
   var deadline: SimTime? {
     var next = min(handshake?.deadline ?? .distantFuture, silence?.deadline ?? .distantFuture)
-    next = min(next, nextHeartbeat ?? next)
+    next = min(next, nextHeartbeat ?? next, pings?.deadline ?? next)
     for i in senders.indices where !senders[i].isCalm || senders[i].isClosed || awaitsAnswer {
       next = min(next, senders[i].deadline ?? next)
     }
@@ -128,8 +158,16 @@ public struct Connection: Sendable {
     }
   }
 
+  func canHold(_ direction: ConnectionDirection) -> Bool {
+    isReliable && (isOpen || isRemote && direction == .out)
+  }
+
   mutating func hold(_ message: HeldMessage, at now: SimTime) {
-    precondition(isOpen && isReliable, "a connection cannot hold a message")
+    precondition(canHold(message.direction), "a connection cannot hold a message")
+    // Go dials for each request, and gives the first connection that it gets to all of them.
+    if !isOpen, handshake?.isAnswered != true {
+      handshake = Handshake(timeout: Self.longestDial, at: now)
+    }
     if case .pipeline = role { awaitsAnswer = true }
     senders[message.direction.rawValue].enqueue(
       message, bytes: message.bytes - Packets.header, expiresAt: message.expiresAt, at: now)
@@ -143,7 +181,7 @@ public struct Connection: Sendable {
     }
     (self.isCut, nextHeartbeat) = (isCut, isCut ? heartbeat : nil)
     // A client's own state says whether it uses a connection, and whether that is half-open.
-    if !isCut, !isStalled, writer == nil { (isOpen, hasWriter, hasReader) = (true, true, true) }
+    if !isCut, !isStalled, isOfClient { (isOpen, hasWriter, hasReader) = (true, true, true) }
   }
 
   /// Begins to dial a connection that will replace this one.
@@ -151,9 +189,18 @@ public struct Connection: Sendable {
     handshake = handshake ?? Handshake(timeout: timeout, at: now)
   }
 
+  /// Ends the connection and any dial, and loses what it holds. That of a client is replaced at
+  /// once, unless a cut prevents that.
+  mutating func close(_ network: Network, _ outputs: inout [Output]) {
+    guard isRemote || isCut else { return reopen(network, &outputs) }
+    endWriter(network, &outputs)
+    handshake = nil
+  }
+
   /// Replaces the connection by a new one at once, and loses what it holds.
   mutating func reopen(_ network: Network, _ outputs: inout [Output]) {
-    endWriter(network, &outputs)
+    // The requests that wait for a dial have not been written yet.
+    if !isRemote { endWriter(network, &outputs) }
     (isOpen, hasWriter, hasReader, handshake) = (true, true, true, nil)
   }
 
@@ -182,7 +229,11 @@ public struct Connection: Sendable {
       if isOpen { hold(HeldMessage(content: .linkHeartbeat, bytes: Engine.frameBytes), at: now) }
     }
     for i in senders.indices where hasWriter { advanceSender(i, &network, at: now, &outputs) }
-    advanceReader(network, at: now, &outputs)
+    if isRemote {
+      advanceRemoteClient(at: now, &outputs)
+    } else {
+      advanceReader(network, at: now, &outputs)
+    }
     recordState(in: &network, at: now)
   }
 
@@ -224,6 +275,16 @@ public struct Connection: Sendable {
   private mutating func failWriter(_ outputs: inout [Output]) {
     if isOpen { outputs.append(.writerFailed) }
     isOpen = false
+  }
+
+  /// Lets the client cancel the requests that have waited too long for a dial, or find that its
+  /// ping has got no answer.
+  private mutating func advanceRemoteClient(at now: SimTime, _ outputs: inout [Output]) {
+    if !hasWriter { outputs += senders[0].removeExpired(at: now).map(Output.lost) }
+    let isSilent = isCut || senders.contains { $0.flow.isStalled || $0.flow.timeoutCount > 0 }
+    pings?.recordFrame(at: senders[1].flow.lastProgress)
+    if pings?.deadline == now, isSilent { failWriter(&outputs) }
+    pings?.setSilent(isOpen && isSilent, at: now)
   }
 
   /// Lets the reader answer a pipeline's message, or find that its stream has ended.

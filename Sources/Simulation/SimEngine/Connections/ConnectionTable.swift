@@ -42,20 +42,13 @@ public struct ConnectionTable: Sendable {
     connections[Int(id.index)].sendAtOnce(bytes: bytes, direction, &network, at: now)
   }
 
-  /// Leaves a message with its connection, which must be open and reliable.
+  /// Leaves a message with its connection, which must be able to hold it.
   mutating func hold(_ message: HeldMessage, in id: ConnectionID, at now: SimTime) {
     update(id, at: now) { connection, _, _ in connection.hold(message, at: now) }
   }
 
-  /// Ends a client's connection. Its successor is usable as soon as no cut prevents that.
   mutating func close(_ id: ConnectionID, at now: SimTime) {
-    update(id, at: now) { connection, network, outputs in
-      if connection.isCut {
-        connection.endWriter(network, &outputs)
-      } else {
-        connection.reopen(network, &outputs)
-      }
-    }
+    update(id, at: now) { connection, network, outputs in connection.close(network, &outputs) }
   }
 
   /// Tells a connection if a cut of its paths has begun or ended. `heartbeat` is the time of the

@@ -17,7 +17,7 @@ extension Engine {
   mutating func endConnections(of member: MemberIndex) {
     peers.stop(member, &connections, at: now)
     for id in connections.ids
-    where connections[id].writer == nil && connections[id].member == member
+    where connections[id].isOfClient && connections[id].member == member
       && !connections[id].isFlowing
     {
       connections.update(id, at: now) { connection, _, _ in connection.endReader() }
@@ -31,19 +31,20 @@ extension Engine {
       switch effect {
       case .startTimer(let time): schedule(.connectionTimer(id), for: member, at: time, .message)
       case .output(.arrives(let message, let time)): deliver(message, over: id, at: time)
-      case .output(.lost(let message)): discard(message, to: member)
+      case .output(.lost(let message)): discard(message, of: id)
       case .output(.resumed(let heldMessages)):
         disruptions.lastRetransmission = now
-        guard heldMessages else { continue }
+        guard heldMessages, !connections[id].isRemote else { continue }
         let origin = network.source(of: connections[id].paths.out).region
         trace(.retransmitted(between: [origin, region(of: member)], in: cluster(of: member)))
       case .output(let output):
-        guard case .client(let event, let actor) = connections[id].role else {
-          peers.handle(output, of: id, &connections, at: now)
-          continue
+        switch connections[id].role {
+        case .stream, .pipeline: peers.handle(output, of: id, &connections, at: now)
+        case .client(let event, let actor), .remote(let event, let actor):
+          if case .dialEnded(.connected) = output { continue }
+          connections.close(id, at: now)
+          schedule(wrapped: event, at: now, .client, actor: actor)
         }
-        connections.close(id, at: now)
-        schedule(wrapped: event, at: now, .client, actor: actor)
       }
     }
   }
@@ -54,18 +55,19 @@ extension Engine {
     case .raft(let slot):
       countMessage(of: message.bytes, on: path, as: .raft)
       schedulePacket(slot, bytes: message.bytes, to: connections[id].member, arriving: time)
-    case .owner(let event, let actor):
-      countMessage(of: message.bytes, on: path, as: .client)
-      schedule(wrapped: event, at: time, .client, actor: actor)
+    case .owner(let event, let eventClass, let actor, let kind):
+      if let kind { countMessage(of: message.bytes, on: path, as: kind) }
+      schedule(wrapped: event, at: time, eventClass, actor: actor)
     case .linkHeartbeat: break
     }
   }
 
-  private mutating func discard(_ message: HeldMessage, to member: MemberIndex) {
+  private mutating func discard(_ message: HeldMessage, of id: ConnectionID) {
     switch message.content {
-    case .raft(let slot): losePacket(slot, to: member, isNoticed: true)
-    case .owner(_, let actor):
-      guard message.expiresAt < now, let event = message.onExpiry else { return }
+    case .raft(let slot): losePacket(slot, to: connections[id].member, isNoticed: true)
+    case .owner(_, _, let actor, _):
+      guard message.expiresAt < now || connections[id].isRemote, let event = message.onExpiry
+      else { return }
       schedule(wrapped: event, at: now, .client, actor: actor)
     case .linkHeartbeat: break
     }

@@ -9,8 +9,8 @@ struct HeldMessage: Sendable {
     case raft(packet: UInt32)
     /// The heartbeat that a stream sends for itself.
     case linkHeartbeat
-    /// The event that tells an owner of the message's arrival.
-    case owner(arrival: OwnerEvent, actor: ActorID)
+    /// The event that tells an owner of the message's arrival, and the traffic that it counts as.
+    case owner(arrival: OwnerEvent, EventClass, actor: ActorID, kind: TrafficKind?)
   }
 
   let content: Content
@@ -19,6 +19,6 @@ struct HeldMessage: Sendable {
   var direction: ConnectionDirection = .out
   /// The time after which its sender cancels it unless the socket has taken it.
   var expiresAt: SimTime = .distantFuture
-  /// The event that then tells the owner.
+  /// The event that then tells the owner. Between clusters, it follows any loss of the message.
   var onExpiry: OwnerEvent?
 }

@@ -43,9 +43,10 @@ extension Engine {
     bytes: Int, in id: ConnectionID, _ direction: ConnectionDirection, for actor: ActorID,
     arrival: Event, expiry: SimTime = .distantFuture, onExpiry: Event? = nil
   ) -> Bool {
-    guard connections[id].isOpen, connections[id].isReliable else { return false }
+    guard connections[id].canHold(direction) else { return false }
     let message = HeldMessage(
-      content: .owner(arrival: OwnerEvent(arrival), actor: actor), bytes: bytes,
+      content: .owner(arrival: OwnerEvent(arrival), .client, actor: actor, kind: .client),
+      bytes: bytes,
       direction: direction, expiresAt: expiry, onExpiry: onExpiry.map { OwnerEvent($0) })
     connections.hold(message, in: id, at: now)
     carryOutConnectionEffects()

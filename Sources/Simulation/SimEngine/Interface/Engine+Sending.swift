@@ -57,6 +57,24 @@ extension Engine {
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }
 
+  /// Sends `bytes` in UDP or ICMP packets, and returns when they arrive, or nil if one is lost.
+  public mutating func sendDatagram(bytes: Int, on path: PathID, as kind: TrafficKind) -> SimTime? {
+    countMessage(of: bytes, on: path, as: kind)
+    let packets = Packets.count(carrying: bytes)
+    guard network.countPassing(of: packets, on: path) == packets else { return nil }
+    return network.carry(bytes: bytes, on: path, at: now)
+  }
+
+  /// Sends a message of `bytes` on `count` further connections, which are not simulated. They count
+  /// as traffic, and use the link's bandwidth.
+  public mutating func sendCopies(
+    _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
+  ) {
+    guard !network.dropsEverything(path) else { return }
+    countSkipped(count, of: bytes, on: path, as: kind)
+    _ = network.departure(of: count * bytes, onStream: Int(path.index), readyAt: now, at: now)
+  }
+
   /// Counts `count` messages of `bytes` each as traffic of `path`, without sending them.
   public mutating func countSkipped(
     _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind

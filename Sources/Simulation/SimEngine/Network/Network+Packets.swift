@@ -40,6 +40,15 @@ extension Network {
       longestBurst: burst ?? .max, delayBack: medianDelay(of: paths.back))
   }
 
+  /// Returns the bytes that a new connection over `paths` can send in one round trip without a wait
+  /// or a loss.
+  public func initialWindow(of paths: RoundTripPath) -> Int {
+    guard lossRate(of: paths.out) == 0, lossRate(of: paths.back) == 0 else { return 0 }
+    let (out, back) = (streams[Int(paths.out.index)].link, streams[Int(paths.back.index)].link)
+    let limit = min(links[out].window ?? .max, links[back].window ?? .max)
+    return min(CongestionWindow.initial * Packets.payload, Int(limit))
+  }
+
   /// Puts `bytes` that are not lost on path `id`, and returns when they arrive.
   @inline(__always) mutating func carry(bytes: Int, on id: PathID, at now: SimTime) -> SimTime {
     let i = Int(id.index)

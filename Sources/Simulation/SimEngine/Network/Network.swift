@@ -96,6 +96,9 @@ public struct Network: Sendable {
     congestion = Congestion(linkCount: links.count)
   }
 
+  /// The number of paths that have been opened.
+  public var pathCount: Int { streams.count }
+
   /// Opens a one-way path from `source` to `target`.
   public mutating func open(from source: Station, to target: Station) -> PathID {
     streams.append(
@@ -292,8 +295,9 @@ public struct Network: Sendable {
   public func roundTrip(of id: PathID) -> SimDuration { roundTrip(ofStream: Int(id.index)) }
 
   /// Returns whether both `paths` use links in `tcp` mode.
-  func isReliable(_ paths: RoundTripPath) -> Bool {
-    [paths.out, paths.back].allSatisfy { links[streams[Int($0.index)].link].isReliable }
+  public func isReliable(_ paths: RoundTripPath) -> Bool {
+    links[streams[Int(paths.out.index)].link].isReliable
+      && links[streams[Int(paths.back.index)].link].isReliable
   }
 
   /// Records whether the connection that uses path `id` is unable to send.

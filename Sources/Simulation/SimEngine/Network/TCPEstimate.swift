@@ -1,7 +1,7 @@
 import FedsimSimKernel
 
 /// Estimates what TCP adds to a message on a path that has no simulated connection, and may stand
-/// for many: those of kubelets, users and federations.
+/// for many: those of kubelets and users.
 ///
 /// A sender detects a loss from the acknowledgments of later packets, so a busy path retransmits
 /// within about a round trip, and a quiet one after its retransmission timeout. The time to the

@@ -25,15 +25,16 @@ struct TCPSender<Message: Sendable>: Sendable {
     var end: Int = 0
   }
 
-  /// The time without progress after which Linux gives up (tcp_retries2), and the same for a
-  /// socket that its process has closed (tcp_orphan_retries).
-  private static var retransmissionLimit: SimDuration { .seconds(925) }
+  /// The time without progress after which Linux gives up a socket that its process has closed
+  /// (tcp_orphan_retries).
   private static var orphanLimit: SimDuration { .seconds(102) }
 
   private(set) var flow: TCPFlow
   private var buffer: SocketBuffer = SocketBuffer()
   /// The time for which a write may block; nil for no limit.
   private let writeTimeout: SimDuration?
+  /// The time without progress after which Linux gives up: TCP_USER_TIMEOUT, or else tcp_retries2.
+  private let retransmissionLimit: SimDuration
   /// The messages that wait for room in the socket, and the written ones that have not arrived.
   private var waiting: FIFOQueue<Entry> = FIFOQueue()
   private var written: FIFOQueue<Entry> = FIFOQueue()
@@ -41,9 +42,12 @@ struct TCPSender<Message: Sendable>: Sendable {
   private var blocked: (since: SimTime, acknowledged: Int)?
   /// Whether the process has closed the socket, which still delivers what it holds.
   private(set) var isClosed: Bool = false
+  /// The latest arrival of new bytes that has left a message incomplete.
+  private(set) var partialArrival: TCPFlow.Arrival = (0, .zero)
 
-  init(_ flow: TCPFlow, writeTimeout: SimDuration?) {
+  init(_ flow: TCPFlow, writeTimeout: SimDuration?, userTimeout: SimDuration? = nil) {
     (self.flow, self.writeTimeout) = (flow, writeTimeout)
+    retransmissionLimit = userTimeout ?? .seconds(925)
   }
 
   /// The number of messages that wait for room in the socket.
@@ -65,8 +69,8 @@ struct TCPSender<Message: Sendable>: Sendable {
   var deadline: SimTime? {
     guard let next = flow.deadline else { return nil }
     let writeEnd = blocked.flatMap { blocked in writeTimeout.map { blocked.since + $0 } }
-    return min(
-      next, writeEnd ?? next, isClosed ? next : flow.lastProgress + Self.retransmissionLimit)
+    let canGiveUp = !isClosed && flow.timeoutCount > 0
+    return min(next, writeEnd ?? next, canGiveUp ? flow.lastProgress + retransmissionLimit : next)
   }
 
   /// Sends a message of `bytes` that neither waits nor loses a packet, and returns when it arrives.
@@ -95,7 +99,7 @@ struct TCPSender<Message: Sendable>: Sendable {
 
   /// Writes and sends whatever is due `now`.
   mutating func advance(_ network: inout Network, at now: SimTime) -> [Output] {
-    let limit = isClosed ? Self.orphanLimit : Self.retransmissionLimit
+    let limit = isClosed ? Self.orphanLimit : retransmissionLimit
     if flow.timeoutCount > 0, now >= flow.lastProgress + limit { return [.gaveUp] }
     var (outputs, arrivals) = ([Output](), [TCPFlow.Arrival]())
     repeat {
@@ -108,6 +112,9 @@ struct TCPSender<Message: Sendable>: Sendable {
           _ = written.popFirst()
           outputs.append(.arrives(entry.message, at: time))
         }
+        if let next = written.first, end > max(partialArrival.end, next.end - next.bytes) {
+          partialArrival = (end, time)
+        }
       }
       arrivals.removeAll()
     } while !waiting.isEmpty && flow.written < socketEnd
@@ -115,6 +122,16 @@ struct TCPSender<Message: Sendable>: Sendable {
       outputs += closeSocket().map(Output.lost) + [.writeTimedOut]
     }
     return outputs
+  }
+
+  /// Removes and returns the first messages that have expired before the socket could take them.
+  mutating func removeExpired(at now: SimTime) -> [Message] {
+    var expired: [Message] = []
+    while let entry = waiting.first, entry.expiresAt < now {
+      _ = waiting.popFirst()
+      expired.append(entry.message)
+    }
+    return expired
   }
 
   private mutating func fillSocket(at now: SimTime, _ outputs: inout [Output]) {
@@ -161,7 +178,8 @@ struct TCPSender<Message: Sendable>: Sendable {
   /// Replaces the socket by that of a new connection, and returns the messages that are lost.
   mutating func renew(_ network: Network) -> [Message] {
     let lost = (written.removeAll() + waiting.removeAll()).map(\.message)
-    self = TCPSender(flow.renewed(network), writeTimeout: writeTimeout)
+    self = TCPSender(
+      flow.renewed(network), writeTimeout: writeTimeout, userTimeout: retransmissionLimit)
     return lost
   }
 }
