@@ -34,7 +34,6 @@ final class ConvergenceTests: XCTestCase {
       let world = run(seed, options)
       XCTAssertEqual(world.count { $0 == .commitRejected }, 0, "rejections without faults")
       XCTAssertEqual(world.count { $0 == .streamDead }, 0, "dead streams without faults")
-      XCTAssertEqual(world.bytesByCause[.retry] ?? 0, 0, "retransmissions without loss")
     }
   }
 
@@ -55,17 +54,16 @@ final class ConvergenceTests: XCTestCase {
     XCTAssertNotEqual(trace(7), trace(8))
   }
 
-  func testLossDuplicatesAndReordering() throws {
+  func testLossAndJitter() throws {
     try LongRun.require()
     forEverySeed(2) { seed in
       var options = World.Options()
       options.activeUntil = .seconds(30)
       options.lossPartsPerMillion = 50_000
-      options.duplicatesPartsPerMillion = 100_000
       options.jitter = .milliseconds(120)
       options.meanBetweenWrites = .milliseconds(60)
       let world = run(seed, options)
-      XCTAssertTrue(world.bytesByCause[.retry] ?? 0 > 0, "nothing was sent again")
+      XCTAssertGreaterThan(world.repeatCount, 0, "nothing was sent again")
     }
   }
 
@@ -97,7 +95,6 @@ final class ConvergenceTests: XCTestCase {
         watchLifetime: .seconds(20) ... .seconds(40))
       options.jitter = .milliseconds(100)
       options.lossPartsPerMillion = 30_000
-      options.duplicatesPartsPerMillion = 30_000
       options.unknownPartsPerMillion = 50_000
       options.memberLag = .seconds(5)
       options.meanBetweenRestarts = .seconds(7)

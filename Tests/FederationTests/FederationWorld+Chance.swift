@@ -3,34 +3,29 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 extension FederationWorld {
-  func send(_ message: FederationMessage, _ cause: TrafficCause, from: Int, to: Int) {
+  func send(_ message: FederationMessage, from: Int, to: Int) {
     messagesSent += 1
-    bytesByCause[cause, default: 0] += message.wireBytes
-    deliver(message, from: from, to: to)
-    if isActive, draws.chance(partsPerMillion: options.duplicatesPartsPerMillion) {
-      deliver(message, from: from, to: to)
-    }
-  }
-
-  private func deliver(_ message: FederationMessage, from: Int, to: Int) {
-    if isActive, draws.chance(partsPerMillion: options.lossPartsPerMillion) { return }
-    guard !isCut(from: from, to: to) else { return }
-    var delay = options.oneWay
-    if options.jitter > .zero {
-      delay += SimDuration(nanoseconds: Int64(draws.below(UInt64(options.jitter.nanoseconds))))
-    }
+    var departure = now
+    while isCut(from: from, to: to, at: departure)
+      || isActive && draws.chance(partsPerMillion: options.lossPartsPerMillion)
+    { (departure, repeatCount) = (departure + .seconds(1), repeatCount + 1) }
+    var arrival = departure + options.oneWay
+    if options.jitter > .zero { arrival = arrival + draws.duration(below: options.jitter) }
+    let stream = [UInt64(from), UInt64(to), message.stream.rawValue, message.isForServer ? 1 : 0]
+    arrival = max(arrival, lastArrivals[stream] ?? arrival)
+    lastArrivals[stream] = arrival
     let event: Event =
       message.isForServer
       ? .toServer(message, origin: to, importer: from)
       : .toMirror(message, origin: from, importer: to)
-    schedule(event, after: delay, .message, to)
+    schedule(event, after: arrival - now, .message, to)
   }
 
-  private func isCut(from: Int, to: Int) -> Bool {
+  private func isCut(from: Int, to: Int, at time: SimTime) -> Bool {
     options.cuts.contains { cut in
       let isTouched =
         cut.between == (from, to) || (!cut.isOneWay && cut.between == (to, from))
-      return isTouched && cut.from <= now && now < cut.until
+      return isTouched && cut.from <= time && time < cut.until
     }
   }
 

@@ -38,9 +38,9 @@ extension FederationWorld {
       input, store: serving(origin), catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
       switch effect {
-      case .send(.stream(let message), _, let cause):
+      case .send(.stream(let message), _, _):
         checker.serverSends(message, origin: origin, catalogue)
-        send(message, cause, from: origin, to: importer)
+        send(message, from: origin, to: importer)
       case .wake(_, let at):
         agenda.schedule(
           .wakeServer(origin: origin, importer: importer), at: at, .timer,
@@ -56,8 +56,8 @@ extension FederationWorld {
       input, local: serving(importer), catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
       switch effect {
-      case .send(.stream(let message), _, let cause):
-        send(message, cause, from: importer, to: origin)
+      case .send(.stream(let message), _, _):
+        send(message, from: importer, to: origin)
       case .wake(_, let at):
         agenda.schedule(
           .wakeMirror(origin: origin, importer: importer), at: at, .timer,
@@ -66,6 +66,7 @@ extension FederationWorld {
         checker.mirrorCommits(mutations, origin: origin, catalogue)
         propose(mutations, token, importer, origin)
       case .observe(let seen, _): observations.append((importer, origin, seen))
+      case .disconnect: break
       default: checker.fail("a mirror asked for \(effect)")
       }
     }

@@ -2,8 +2,8 @@ import FedsimFederation
 import FedsimKeyValue
 import FedsimSimKernel
 
-/// A few clusters that mirror each other, over links that lose, double, reorder and cut, with
-/// stores that commit after a fixed delay. Everything random comes from the seed.
+/// A few clusters that mirror each other, with stores that commit after a fixed delay. Each stream
+/// keeps its order, and repeats a lost message every second. Everything random comes from the seed.
 final class FederationWorld {
   struct Cut {
     var between: (Int, Int)
@@ -20,7 +20,6 @@ final class FederationWorld {
     var oneWay = SimDuration.milliseconds(40)
     var jitter = SimDuration.zero
     var lossPartsPerMillion: Int64 = 0
-    var duplicatesPartsPerMillion: Int64 = 0
     var commitDelay = SimDuration.milliseconds(5)
     /// Local transactions of mirrors whose outcome is reported unknown; half of these are applied
     /// late, half never.
@@ -86,7 +85,9 @@ final class FederationWorld {
   var checker: MirrorChecker
   var observations: [(importer: Int, origin: Int, MirrorObservation)] = []
   var messagesSent = 0
-  var bytesByCause = [TrafficCause: Int]()
+  var repeatCount: Int = 0
+  /// The latest arrival by sender, receiver and stream. Never iterated.
+  var lastArrivals: [[UInt64]: SimTime] = [:]
   /// Told of every applied transaction: cluster, mutations, revision.
   var onApply: ((FederationWorld, Int, [Mutation], Revision) -> Void)?
 

@@ -18,8 +18,7 @@ final class MirrorTimingTests: XCTestCase {
     harness.runTimers(until: .milliseconds(29_999))
     XCTAssertTrue(harness.sent.isEmpty)
     harness.runTimers(until: .milliseconds(44_999))
-    XCTAssertFalse(harness.sent.isEmpty)
-    XCTAssertTrue(harness.sent.allSatisfy { $0 == .ping(.attempt(2)) })
+    XCTAssertEqual(harness.sent, [.ping(.attempt(2))])
     XCTAssertEqual(deaths(harness), 0)
     harness.runTimers(until: .seconds(45))
     XCTAssertEqual(deaths(harness), 1)
@@ -35,21 +34,17 @@ final class MirrorTimingTests: XCTestCase {
     XCTAssertEqual(deaths(harness), 0)
   }
 
-  func testMessagesBehindALostFrameDoNotKeepAStreamAlive() {
-    let stream = StreamID.attempt(2)
-    let frame = EventFrame(after: Revision(2), through: Revision(3), asOf: nil, events: [])
-    let messages: [FederationMessage] = [
-      .pong(stream, after: Revision(2)), .bookmark(stream, frame), .events(stream, frame),
-    ]
-    for message in messages {
-      var harness = MirrorHarness()
-      harness.beginWatch([], revision: 1)
-      XCTAssertEqual(harness.stream, stream)
-      harness.runTimers(until: .seconds(40))
-      harness.receive(message)
-      harness.runTimers(until: .seconds(45))
-      XCTAssertEqual(deaths(harness), 1, "\(message)")
-    }
+  func testAPartOfAMessageKeepsAStreamAliveAtBothEnds() {
+    var harness = MirrorHarness()
+    harness.start()
+    harness.runTimers(until: .seconds(44))
+    harness.step(.dataArrived(at: .seconds(40)))
+    XCTAssertEqual(harness.sent.last, .ping(.attempt(1)))
+    harness.runTimers(until: .seconds(84))
+    XCTAssertEqual(deaths(harness), 0)
+    harness.step(.dataArrived(at: .seconds(40)))
+    harness.runTimers(until: .seconds(85))
+    XCTAssertEqual(deaths(harness), 1)
   }
 
   /// defaultBackoffReset of client-go's reflector: 2 min.
@@ -136,21 +131,12 @@ final class MirrorTimingTests: XCTestCase {
     }
   }
 
-  /// A request without answer is repeated after 1, 2, 4, 8, 16 s, and the attempt dies at 45 s.
-  func testARequestIsRepeated() {
+  func testARequestIsSentOnceAndTimesOut() {
     var harness = MirrorHarness()
     harness.start()
-    var count = 1
-    for second in [1, 3, 7, 15, 31] as [Int64] {
-      harness.runTimers(until: .milliseconds(second * 1_000 - 1))
-      XCTAssertEqual(harness.sent.count, count, "before \(second) s")
-      harness.runTimers(until: .seconds(second))
-      count += 1
-      XCTAssertEqual(harness.sent.count, count, "at \(second) s")
-    }
     harness.runTimers(until: .seconds(45))
     XCTAssertEqual(deaths(harness), 1)
-    XCTAssertEqual(harness.sent.count, count)
+    XCTAssertEqual(harness.sent.count, 1)
   }
 
   /// History compacted faster than a list takes: at once the first time, then with waits.
@@ -179,7 +165,7 @@ final class MirrorTimingTests: XCTestCase {
         [(i + 1, harness.own[Int(i)], stored(version: 1))], after: i, through: i + 1)
     }
     func acknowledged() -> Revision? {
-      for case .acknowledge(_, let through, _) in harness.sent.reversed() { return through }
+      for case .acknowledge(_, let through) in harness.sent.reversed() { return through }
       return nil
     }
     XCTAssertEqual(acknowledged(), Revision(4), "one is being committed, two may wait")

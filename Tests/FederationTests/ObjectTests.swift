@@ -124,7 +124,7 @@ final class ObjectTests: XCTestCase {
         500, .control
       ),
       (.nextPage(stream, index: 1), 500, .list),
-      (.acknowledge(stream, through: Revision(1), hasGap: false), 100, .control),
+      (.acknowledge(stream, through: Revision(1)), 100, .control),
       (.ping(stream), 100, .heartbeat), (.pong(stream), 100, .heartbeat),
       (.bookmark(stream, frame([])), 100, .heartbeat),
       (.events(stream, frame([event, deletion])), 100 + 64 + 1_000 + 64, .change),

@@ -53,7 +53,7 @@ final class PeerMirrorTests: XCTestCase {
         ]
       ])
     XCTAssertEqual(
-      harness.sent.last, .acknowledge(harness.stream, through: Revision(12), hasGap: false))
+      harness.sent.last, .acknowledge(harness.stream, through: Revision(12)))
 
     // What arrives during a commit goes together in the next one; of each key, the last change.
     harness = MirrorHarness()
@@ -75,24 +75,8 @@ final class PeerMirrorTests: XCTestCase {
       ])
   }
 
-  func testReorderedRepeatedAndForeignFramesDoNoHarm() {
+  func testMessagesOfOtherStreamsAreIgnored() {
     var harness = MirrorHarness()
-    harness.beginWatch([], revision: 1)
-    harness.receiveEvents([(3, harness.own[0], stored(version: 2))], after: 2, through: 3)
-    XCTAssertTrue(harness.commits.isEmpty)
-    XCTAssertEqual(
-      harness.sent.last, .acknowledge(harness.stream, through: Revision(1), hasGap: true))
-    for _ in 0..<2 {
-      harness.receiveEvents([(2, harness.own[0], stored(version: 1))], after: 1, through: 2)
-      XCTAssertEqual(
-        harness.sent.last, .acknowledge(harness.stream, through: Revision(3), hasGap: false))
-    }
-    harness.commitAll()
-    XCTAssertEqual(harness.cursor, .watching(Revision(3)))
-    XCTAssertEqual(copy(harness, harness.own[0]), 2)
-
-    // Messages of other streams are ignored.
-    harness = MirrorHarness()
     harness.beginWatch([], revision: 1)
     let before = harness.sent.count
     let frame = EventFrame(

@@ -44,8 +44,8 @@ final class ResumptionTests: XCTestCase {
     XCTAssertEqual(committed, .seconds(1) + .milliseconds(7))
     XCTAssertEqual(served - committed, .milliseconds(83 + 7))
 
-    // A cut that ends before the stream counts as dead: the retransmission timer brings the change,
-    // and nothing is opened anew.
+    // A cut that ends before the stream counts as dead: the connection delivers the change, and
+    // no new stream is opened.
     do {
       let world = quietWorld {
         $0.cuts = [.init(between: (0, 1), from: .seconds(10), until: .seconds(20))]
@@ -53,8 +53,7 @@ final class ResumptionTests: XCTestCase {
       world.run(until: .seconds(12))
       world.write([world.put(world.clusters[0].keys[0], in: 0)], in: 0)
       let written = world.now + world.options.commitDelay
-      // 1, 2, 4, 8 s after it was first sent at 12 s: the tries at 13, 15 and 19 s are lost.
-      let arrival = written + .seconds(15) + world.options.oneWay + world.options.commitDelay
+      let arrival = written + .seconds(8) + world.options.oneWay + world.options.commitDelay
       world.run(until: arrival - .milliseconds(1))
       XCTAssertEqual(copies(world), 0)
       world.run(until: arrival)

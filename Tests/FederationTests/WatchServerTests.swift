@@ -7,16 +7,11 @@ import XCTest
 
 final class WatchServerTests: XCTestCase {
   private func frames(_ messages: [FederationMessage]) -> [EventFrame] {
-    messages.compactMap { message in
-      switch message {
-      case .events(_, let frame), .bookmark(_, let frame): frame
-      default: nil
-      }
-    }
+    messages.compactMap(\.frame)
   }
 
-  private func acknowledge(_ revision: Revision, hasGap: Bool = false) -> WatchServer.Input {
-    .message(.acknowledge(.attempt(1), through: revision, hasGap: hasGap))
+  private func acknowledge(_ revision: Revision) -> WatchServer.Input {
+    .message(.acknowledge(.attempt(1), through: revision))
   }
 
   func testWatchesSendOwnObjectsInFramesOfWholeRevisions() {
@@ -104,52 +99,14 @@ final class WatchServerTests: XCTestCase {
       [.gone(.attempt(3), compacted: Revision(7))])
   }
 
-  func testWhatIsLostIsSentAgainAndNothingElse() {
-    // A frame that is not acknowledged goes again after 1, 2, 4, 8, 16 and 16 s, until the silent
-    // importer is forgotten.
+  func testAFrameIsSentOnceAndASilentImporterIsForgotten() {
     var harness = ServerHarness()
     _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
-    let first = frames(harness.open(.watch(after: Revision(1))))
-    let again = harness.runTimers(until: .seconds(200)).filter { !frames([$0.message]).isEmpty }
-    let events = again.filter { $0.message == .events(.attempt(1), first[0]) }
-    XCTAssertEqual(events.map(\.at), [1, 3, 7, 15, 31, 47, 63, 79].map { .seconds($0) })
+    XCTAssertEqual(frames(harness.open(.watch(after: Revision(1)))).count, 1)
+    let later = frames(harness.runTimers(until: .seconds(200)).map(\.message))
+    XCTAssertEqual(later.flatMap(\.events), [])
     XCTAssertFalse(harness.server.isWatching)
     XCTAssertTrue(harness.wakes.isEmpty, "a forgotten stream has no timers")
-
-    // Acknowledged frames are not sent again.
-    harness = ServerHarness()
-    _ = harness.store.apply([.put(harness.own[0], stored(version: 1))])
-    _ = harness.open(.watch(after: Revision(1)))
-    XCTAssertEqual(harness.step(acknowledge(Revision(2)), at: .milliseconds(80)), [])
-    XCTAssertTrue(harness.runTimers(until: .seconds(59)).isEmpty)
-
-    // The third report of a gap retransmits at once.
-    harness = ServerHarness()
-    _ = harness.open(.watch(after: Revision(1)))
-    var sent: [EventFrame] = []
-    for i in 0..<4 {
-      _ = harness.store.apply([.put(harness.own[i], stored(version: 1))])
-      sent += frames(harness.step(.storeAdvanced))
-    }
-    XCTAssertEqual(harness.step(acknowledge(Revision(2))), [])
-    for (count, expected) in [(1, 0), (2, 0), (3, 1), (4, 0)] {
-      let again = frames(harness.step(acknowledge(Revision(2), hasGap: true)))
-      XCTAssertEqual(again, expected == 1 ? [sent[1]] : [], "report \(count)")
-    }
-
-    // After a timeout the rest of the window goes again as soon as the peer answers.
-    do {
-      var harness = ServerHarness()
-      _ = harness.open(.watch(after: Revision(1)))
-      var sent: [EventFrame] = []
-      for i in 0..<4 {
-        _ = harness.store.apply([.put(harness.own[i], stored(version: 1))])
-        sent += frames(harness.step(.storeAdvanced))
-      }
-      XCTAssertEqual(frames(harness.runTimers(until: .seconds(1)).map(\.message)), [sent[0]])
-      XCTAssertEqual(frames(harness.step(acknowledge(Revision(2)))), Array(sent[1...]))
-      XCTAssertEqual(frames(harness.step(acknowledge(Revision(3)))), [])
-    }
   }
 
   func testTheWindowIsALimitAndALaggingMemberSendsNothingOld() {
@@ -185,18 +142,18 @@ final class WatchServerTests: XCTestCase {
   }
 
   func testIdleWatchesHearBookmarksAndExpire() {
-    // An idle watch hears a bookmark each minute: one that moves it past what others wrote must
-    // arrive and is sent again, one that moves nothing is a sign of life.
+    // An idle watch hears a bookmark each minute: the first moves it past what others wrote, and
+    // the next only shows that the watch is alive.
     var harness = ServerHarness()
     _ = harness.open(.watch(after: Revision(1)))
     _ = harness.store.apply([.put(harness.other[0], stored(version: 1))])
     XCTAssertEqual(harness.step(.storeAdvanced), [])
     var sent = harness.runTimers(until: .seconds(62))
-    XCTAssertEqual(sent.map(\.at), [.seconds(60), .seconds(61)])
+    XCTAssertEqual(sent.map(\.at), [.seconds(60)])
     let frame = EventFrame(
       after: Revision(1), through: Revision(2), asOf: .seconds(60), events: [])
     XCTAssertEqual(
-      sent.map(\.message), [.bookmark(.attempt(1), frame), .bookmark(.attempt(1), frame)])
+      sent.map(\.message), [.bookmark(.attempt(1), frame)])
     _ = harness.step(acknowledge(Revision(2)))
     sent = harness.runTimers(until: .seconds(125))
     XCTAssertEqual(
@@ -226,7 +183,7 @@ final class WatchServerTests: XCTestCase {
     XCTAssertEqual(harness.open(.list, attempt: 4), [])
     XCTAssertEqual(harness.step(.message(.ping(.attempt(4)))), [])
     XCTAssertEqual(
-      harness.step(.message(.ping(.attempt(5)))), [.pong(.attempt(5), after: Revision(1))])
+      harness.step(.message(.ping(.attempt(5)))), [.pong(.attempt(5))])
     XCTAssertTrue(harness.server.isWatching)
 
     // A repeated request for the running stream is granted again, and nothing is sent twice.
@@ -241,10 +198,10 @@ final class WatchServerTests: XCTestCase {
     _ = harness.open(.watch(after: Revision(1)), attempt: 3)
     let closed = FederationMessage.closed(.attempt(3), .unknownStream)
     XCTAssertEqual(
-      harness.step(.message(.ping(.attempt(3)))), [.pong(.attempt(3), after: Revision(1))])
+      harness.step(.message(.ping(.attempt(3)))), [.pong(.attempt(3))])
     XCTAssertEqual(harness.step(.restarted), [])
     XCTAssertEqual(harness.step(.message(.ping(.attempt(3)))), [closed])
-    let ack = FederationMessage.acknowledge(.attempt(3), through: Revision(1), hasGap: false)
+    let ack = FederationMessage.acknowledge(.attempt(3), through: Revision(1))
     XCTAssertEqual(harness.step(.message(ack)), [closed])
     XCTAssertEqual(
       harness.step(.message(.nextPage(.attempt(3), index: 1))), [closed])

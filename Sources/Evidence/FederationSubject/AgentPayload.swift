@@ -1,10 +1,15 @@
 import FedsimFederation
 import FedsimHostileWorld
+import FedsimKeyValue
 import FedsimSimKernel
 
 /// A message between federation agents in a trial.
 public struct AgentPayload: SimPayload {
   public var message: AgentMessage
+  /// For an acknowledgment, whether a later frame than the next one has arrived.
+  var reportsGap: Bool = false
+  /// For the answer to a ping, the last revision of the frames that were sent before it.
+  var follows: Revision = Revision(0)
 
   public func combine(into digest: inout RunDigest) {
     digest.combine(message.digestWord)

@@ -34,7 +34,6 @@ public enum FederationMark: Int, CaseIterable, Sendable {
   init?(_ effect: AgentEffect) {
     switch effect {
     case .send(.stream(.nextPage), _, _): self = .listOfSeveralPages
-    case .send(.stream(.acknowledge(_, _, true)), _, _): self = .frameMissing
     case .observe(.listed(_, 1..., _), _): self = .copiesSwept
     case .observe(.streamDead, _): self = .streamDead
     case .observe(.listing(.compacted), _): self = .watchCompacted

@@ -110,7 +110,6 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     case .mirrorKeepsUnlisted, .agentsKeepUnlisted, .informersKeepGone:
       setup.watches.habits.insert(.keepsUnlisted)
     case .mirrorStopsWhenGone: setup.watches.habits.insert(.stopsWhenGone)
-    case .lateResends: setup.watches.retransmit = .seconds(2) ... .seconds(2)
     case .threeTries: setup.agents.retry.giveUpAfter = 3
     case .lastingBackoff:
       setup.agents.retry = RetryPolicy(base: .seconds(20), longest: .seconds(20))

@@ -84,7 +84,7 @@ public struct FederationOptions: Sendable {
   func setup(of count: Int, tieSeed: UInt64 = 0) -> FederationSetup {
     var watches = PeerWatchSettings(
       batchLimit: 3, backoff: .milliseconds(100) ... .seconds(1), streamDeadAfter: .seconds(3),
-      bookmarkEvery: .seconds(2), retransmit: .milliseconds(200) ... .seconds(1),
+      bookmarkEvery: .seconds(2),
       windowFrames: 4, pageSize: 2, watchLifetime: .seconds(3) ... .seconds(8),
       commitRetryAfter: .milliseconds(200))
     watches.listEvery = .milliseconds(500)

@@ -13,7 +13,7 @@ extension FederationUnderTest {
     case .probed(let number), .probedHub(let number, _):
       health?.recordProbeResponse(number, by: ClusterID(peer.index), at: io.now)
     case .write(let write): calls.checkID(of: write, from: peer, &io)
-    case .stream(.acknowledge(let stream, let revision, _)):
+    case .stream(.acknowledge(let stream, let revision)):
       sends.recordAcknowledgement(revision, of: stream, by: peer, at: io.now)
     default: break
     }

@@ -38,6 +38,9 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
   var health: HealthChecker?
   var calls: RemoteCallChecker
   var sends: ResendChecker
+  /// The ends of the latest streams to and from each other cluster.
+  var senders: [FrameSender?]
+  var receivers: [FrameReceiver?]
   /// The pods of each workload; empty at the hub, and unless the design tracks readiness.
   var pods: [Pods] = []
   /// The epoch with which the controllers last started.
@@ -75,7 +78,10 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
     let tieSeed = options.isScripted ? 0 : io.uniform(below: 1 << 53)
     var setup = options.setup(of: count, tieSeed: tieSeed)
     calls = RemoteCallChecker(setup.agents, clusterCount: count)
-    sends = ResendChecker(setup.watches, clusterCount: count)
+    sends = ResendChecker(timeout: Self.resendTimeouts.lowerBound, clusterCount: count)
+    (senders, receivers) = (
+      Array(repeating: nil, count: count), Array(repeating: nil, count: count)
+    )
     options.mutant?.inject(into: &setup, isHub: cluster == setup.center)
     self.setup = setup
     agent = FederationAgent(cluster, setup, seed: io.uniform(below: 1 << 53))
@@ -168,7 +174,10 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
         io.recordCoverage(.callRefused)
         return io.send(AgentPayload(message: refusal), to: peer)
       }
-      stepAgent(.message(payload.message, from: ClusterID(peer.index)), &io)
+      guard case .stream(let message) = payload.message else {
+        return stepAgent(.message(payload.message, from: ClusterID(peer.index)), &io)
+      }
+      receive(message, payload, from: ClusterID(peer.index), &io)
     case .timer(Self.compactionTimer):
       _ = store.compact(upTo: compactsNext)
       compactsNext = store.revision
@@ -188,6 +197,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
       }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
+      if fireStreamTimer(key, &io) { return }
       guard let part = timerOwners[key.number] else { return completeRollout(key, &io) }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
@@ -217,8 +227,9 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
       if let mark = FederationMark(effect) { io.recordCoverage(mark) }
       health?.check(effect, &io)
       switch effect {
-      case .send(let message, let peer, let reason):
-        checkOutgoing(message, to: peer, isRepeated: reason == .retry, &io)
+      case .send(.stream(let message), let peer, _): send(message, to: peer, &io)
+      case .send(let message, let peer, _):
+        checkOutgoing(message, to: peer, isRepeated: false, &io)
         io.send(AgentPayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = mutated(mutations, of: token, at: io.now) else { continue }
@@ -239,7 +250,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
         if isFirst { setTimer(for: part, &io) }
       case .evicted(let member):
         if options.mutant == .givenUpForGood { givenUp.insert(member) }
-      case .observe, .judged, .refused, .stopped, .ignoredWrite: break
+      case .disconnect, .observe, .judged, .refused, .stopped, .ignoredWrite: break
       }
     }
     effects.removeAll(keepingCapacity: true)

@@ -21,8 +21,8 @@ struct ResendChecker: Sendable {
   private let resendTimeout: SimDuration
   private var peers: [PeerSendState]
 
-  init(_ settings: PeerWatchSettings, clusterCount: Int) {
-    resendTimeout = settings.retransmit.lowerBound
+  init(timeout: SimDuration, clusterCount: Int) {
+    resendTimeout = timeout
     peers = Array(repeating: PeerSendState(), count: clusterCount)
   }
 

@@ -148,6 +148,8 @@ public enum AgentMessage: Equatable, Sendable {
 public enum AgentEffect: Equatable, Sendable {
   /// Send the message to a cluster, and account its bytes to the cause.
   case send(AgentMessage, to: ClusterID, TrafficCause)
+  /// Close the connection of the watch of this cluster. The next request dials a new one.
+  case disconnect(from: ClusterID)
   /// Propose the mutations to the local etcd as one transaction, after this much processing time.
   case commit(CommitToken, [Mutation], after: SimDuration)
   /// Wake the component at this time. Additional wake-ups are harmless.

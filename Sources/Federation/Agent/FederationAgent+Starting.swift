@@ -77,7 +77,8 @@ extension FederationAgent.Input {
     case .committed(let token, _), .rejected(let token), .outcomeUnknown(let token),
       .noSpace(let token):
       token.part == .writer
-    case .message, .wake, .workloadChanged, .controllersStopped, .mirrorExited, .mirrorRestarted:
+    case .message, .wake, .workloadChanged, .controllersStopped, .mirrorExited, .mirrorRestarted,
+      .watchDataArrived, .watchConnectionFailed, .callConnectionFailed:
       false
     }
   }

@@ -82,15 +82,21 @@ extension FederationAgent {
 
   /// Returns when the watch of `source` times out if it stays silent; nil without such a watch.
   package func watchDeadline(of source: ClusterID) -> SimTime? {
-    guard let i = mirror(of: source), mirrors[i].reflector.phase == .watching else { return nil }
+    guard let i = mirror(of: source), mirrors[i].reflector.isListening else { return nil }
     return mirrors[i].reflector.nextDeadline
   }
 
-  /// Returns when the server for `importer` next repeats a frame whose acknowledgment is overdue;
-  /// nil if there is no such frame.
-  package func nextRetransmission(to importer: ClusterID) -> SimTime? {
-    guard let i = server(for: importer), servers[i].window.isRecovering else { return nil }
-    return servers[i].window.retransmitAt
+  /// Returns the stream on which the mirror of `source` listens, and the last revision that it has
+  /// received if that is a running watch; nil if it listens on none.
+  package func stream(from source: ClusterID) -> (id: StreamID, received: Revision?)? {
+    guard let i = mirror(of: source), mirrors[i].reflector.isListening else { return nil }
+    let isWatching = mirrors[i].reflector.phase == .watching
+    return (mirrors[i].stream, isWatching ? mirrors[i].inbox.received : nil)
+  }
+
+  /// Returns the watch that this cluster serves to `importer`; nil if there is none.
+  package func watch(of importer: ClusterID) -> StreamID? {
+    server(for: importer).flatMap { servers[$0].isWatching ? servers[$0].stream : nil }
   }
 
   /// Returns whether this hub has used up the retries of a write to `target`.

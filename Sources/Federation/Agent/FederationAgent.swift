@@ -13,6 +13,11 @@ public struct FederationAgent: Sendable {
     /// `isSettled`: everything is known to be where it belongs.
     case started(epoch: UInt32, isSettled: Bool)
     case message(AgentMessage, from: ClusterID)
+    /// A part of a large message on the watch of this cluster has arrived at this time.
+    case watchDataArrived(from: ClusterID, at: SimTime)
+    /// The connection of the watch of this cluster, or that of the calls to it, has failed.
+    case watchConnectionFailed(ClusterID)
+    case callConnectionFailed(ClusterID)
     /// The transaction was applied at this revision of the own store.
     case committed(CommitToken, at: Revision)
     /// Its comparison failed.
@@ -142,6 +147,10 @@ public struct FederationAgent: Sendable {
     switch input {
     case .message(.stream(let message), let peer) where !message.isForServer:
       (component, result) = (.mirror(peer), .message(message))
+    case .watchDataArrived(let origin, let time):
+      (component, result) = (.mirror(origin), .dataArrived(at: time))
+    case .watchConnectionFailed(let origin):
+      (component, result) = (.mirror(origin), .connectionFailed)
     case .mirrorExited(let origin): (component, result) = (.mirror(origin), .exited)
     case .mirrorRestarted(let origin): (component, result) = (.mirror(origin), .restarted)
     case .wake(let woken): (component, result) = (woken, .wake)
@@ -169,7 +178,10 @@ public struct FederationAgent: Sendable {
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
     case .controllersStopped:
       stopControllers()
-    case .mirrorExited, .mirrorRestarted: break
+    case .mirrorExited, .mirrorRestarted, .watchDataArrived, .watchConnectionFailed: break
+    case .callConnectionFailed(let peer):
+      hub?.pushes?.failCalls(to: peer, at: context.now)
+      member?.failCalls(to: peer, at: context.now)
     case .serversStarted:
       writer.restart()
       startServers(isSettled: false, &context)

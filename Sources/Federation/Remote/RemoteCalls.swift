@@ -247,7 +247,14 @@ struct RemoteCalls: Sendable {
     fail(number, attempt, at: now)
   }
 
-  /// Fails the attempts whose call has timed out.
+  /// Fails the attempts that wait for an answer from `target`, whose connection has failed.
+  mutating func failCalls(to target: ClusterID, at now: SimTime) {
+    for (number, attempt) in inFlight where items[number].target == target {
+      if let call = attempt.write?.number { refused(call, at: now) }
+    }
+  }
+
+  /// Fails the attempts whose call has timed out. Such a call can still reach its target.
   mutating func meetDeadlines(at now: SimTime) {
     while let (number, attempt) = inFlight.first, attempt.sentAt + settings.callTimeout <= now {
       inFlight.removeFirst()

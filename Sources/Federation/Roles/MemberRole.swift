@@ -190,6 +190,11 @@ struct MemberRole: Sendable {
     claims?.refused(call, at: now)
   }
 
+  mutating func failCalls(to hub: ClusterID, at now: SimTime) {
+    reports?.failCalls(to: hub, at: now)
+    claims?.failCalls(to: hub, at: now)
+  }
+
   /// Handles the response to a `call`. Returns the object whose claim it completes, if any.
   mutating func handleResponse(
     to call: UInt64, _ limits: inout CallLimits, _ draws: inout Draws, _ context: AgentContext

@@ -3,7 +3,7 @@ import FedsimKeyValue
 
 /// The reason why bytes cross the WAN.
 public enum TrafficCause: UInt8, CaseIterable, Hashable, Sendable {
-  case change, list, heartbeat, control, retry, status, gossip, antiEntropy
+  case change, list, heartbeat, control, status, gossip, antiEntropy
 }
 
 extension FederationMessage {
@@ -36,7 +36,7 @@ extension FederationMessage {
     }
   }
 
-  /// The purpose of the message, when it is sent the first time.
+  /// The purpose of the message.
   public var cause: TrafficCause {
     switch self {
     case .events: .change

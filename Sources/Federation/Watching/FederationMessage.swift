@@ -2,8 +2,8 @@ import FedsimControllers
 import FedsimKeyValue
 import FedsimSimKernel
 
-/// One attempt of an importer to read from an origin. Messages of any other stream than the
-/// present one are ignored, so a late or doubled packet can do no harm.
+/// One attempt of an importer to read from an origin. The host delivers the messages of a stream in
+/// order, and both ends ignore those of an earlier stream.
 public struct StreamID: Equatable, Comparable, Sendable {
   /// Restarts of the importer's mirror, then attempts since the restart.
   public var rawValue: UInt64
@@ -64,8 +64,8 @@ public enum FederationMessage: Equatable, Sendable {
   case open(StreamID, OpenRequest)
   /// The page of this index of the list under way.
   case nextPage(StreamID, index: Int)
-  /// Everything up to `through` arrived; `hasGap` if something after it did, but not the next.
-  case acknowledge(StreamID, through: Revision, hasGap: Bool)
+  /// The importer has room for the frames after this revision, as in HTTP/2's flow control.
+  case acknowledge(StreamID, through: Revision)
   case ping(StreamID)
 
   // From the origin.
@@ -77,16 +77,28 @@ public enum FederationMessage: Equatable, Sendable {
   case page(StreamID, ListPage)
   /// The history asked for was compacted: list, then watch.
   case gone(StreamID, compacted: Revision)
-  /// The answer to a ping. On a watch, it follows the frames up to the revision `after`.
-  case pong(StreamID, after: Revision = Revision(0))
+  case pong(StreamID)
   case closed(StreamID, CloseReason)
+
+  /// Creates the message that carries `frame`.
+  package init(_ frame: EventFrame, of stream: StreamID) {
+    self = frame.events.isEmpty ? .bookmark(stream, frame) : .events(stream, frame)
+  }
+
+  /// The frame that it carries, if any.
+  package var frame: EventFrame? {
+    switch self {
+    case .events(_, let frame), .bookmark(_, let frame): frame
+    default: nil
+    }
+  }
 
   /// The stream it belongs to.
   public var stream: StreamID {
     switch self {
-    case .open(let stream, _), .nextPage(let stream, _), .acknowledge(let stream, _, _),
+    case .open(let stream, _), .nextPage(let stream, _), .acknowledge(let stream, _),
       .ping(let stream), .opened(let stream, _), .events(let stream, _),
-      .bookmark(let stream, _), .page(let stream, _), .gone(let stream, _), .pong(let stream, _),
+      .bookmark(let stream, _), .page(let stream, _), .gone(let stream, _), .pong(let stream),
       .closed(let stream, _):
       stream
     }

@@ -2,7 +2,7 @@ import FedsimSimKernel
 
 /// The place and the supervision of `etcdctl make-mirror`.
 public struct MirrorProcess: Equatable, Sendable {
-  /// The time after which a write that the other end does not acknowledge fails. gRPC makes
+  /// The time after which data that the other end does not acknowledge fails. gRPC makes
   /// etcdctl's --keepalive-timeout the socket's TCP_USER_TIMEOUT.
   public static let writeTimeout: SimDuration = .seconds(6)
 

@@ -191,7 +191,7 @@ extension PeerMirror {
     }
     context.effects.append(.observe(.commitRejected, of: origin))
     adopt(record)
-    endStream()
+    endStream(&context)
     connect(&context)
   }
 

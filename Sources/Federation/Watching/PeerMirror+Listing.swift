@@ -14,14 +14,14 @@ extension PeerMirror {
     guard reflector.list.revision != nil || page.revision >= floor else {
       context.effects.append(
         .observe(.oldListRefused(revision: page.revision, floor: floor), of: origin))
-      endStream()
+      endStream(&context)
       return backOff(&context)
     }
     guard reflector.accept(page) else { return connect(&context) }
     for entry in page.entries where budget.claimsNew {
       budget.claimIfNeeded(entry.key, entry.value, context)
     }
-    if page.isLast { resendAt = .distantFuture } else { startRequest(&context) }
+    if !page.isLast { sendRequest(&context) }
   }
 
   /// Returns the next transaction of the list at `revision`, with at most `limit` copies; nil if it

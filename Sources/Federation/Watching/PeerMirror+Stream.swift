@@ -5,19 +5,20 @@ import FedsimSimKernel
 extension PeerMirror {
   /// Opens a new stream for what the mirror needs: a list, or the changes since its cursor.
   mutating func connect(_ context: inout AgentContext) {
-    inbox.endStream()
     attempts += 1
     stream = StreamID(epoch: epoch, attempt: attempts)
     let reason = listingReason
     reflector.open(isList: reason != nil, at: context.now)
-    if !hasConnection, let timeout = settings.dialTimeout { reflector.limitDial(to: timeout) }
+    if !hasConnection, !settings.isBesideSource, let timeout = settings.dialTimeout {
+      reflector.limitDial(to: timeout)
+    }
     if let reason {
       resetInbox(after: cursor.floor)
       context.effects.append(.observe(.listing(reason), of: origin))
     } else {
       acknowledged = inbox.received
     }
-    startRequest(&context)
+    sendRequest(&context)
     hasConnection = true
   }
 
@@ -31,7 +32,9 @@ extension PeerMirror {
     }
   }
 
-  private func sendRequest(_ context: inout AgentContext) {
+  /// Sends the request that the current phase needs.
+  mutating func sendRequest(_ context: inout AgentContext) {
+    pingAt = .distantFuture
     if reflector.phase == .fetching, reflector.list.nextPage > 0 {
       context.send(.nextPage(stream, index: reflector.list.nextPage), to: origin, .list)
       return
@@ -49,43 +52,18 @@ extension PeerMirror {
     context.send(message, to: origin, message.cause)
   }
 
-  /// Sends the request that the current phase needs, and restarts its retransmission timer.
-  mutating func startRequest(_ context: inout AgentContext) {
-    patience.reset()
-    resendAt = context.now + patience.next()
-    sendRequest(&context)
-  }
-
   /// The watch was granted, however that became known.
   mutating func watchRuns(_ context: inout AgentContext) {
     if reflector.confirmWatch() {
       context.effects.append(.observe(.watching(after: inbox.received), of: origin))
     }
-    quiet(context.now)
+    schedulePing(at: context.now)
   }
 
-  /// Nothing is owed to us; the next thing to send is a ping after a silence.
-  mutating func quiet(_ now: SimTime) {
-    guard reflector.phase == .watching else { return }
-    patience.reset()
-    resendAt = now + (firstPing ?? settings.keepaliveAfter)
+  /// Plans the ping that follows if the watch or the waiting poll stays silent.
+  mutating func schedulePing(at now: SimTime) {
+    pingAt = now + (firstPing ?? settings.keepaliveAfter)
     firstPing = nil
-  }
-
-  /// Returns whether `message` was sent after a frame that is still missing. TCP buffers and
-  /// acknowledges such a message but does not deliver it, so it does not reset the idle timeout.
-  mutating func holdIfOutOfOrder(_ message: FederationMessage, _ context: inout AgentContext)
-    -> Bool
-  {
-    guard reflector.phase == .watching else { return false }
-    switch message {
-    case .pong(_, let after): return after > inbox.received
-    case .events(_, let frame), .bookmark(_, let frame):
-      guard frame.after > inbox.received else { return false }
-      receiveFrame(frame, &context)
-      return true
-    default: return false
-    }
   }
 
   mutating func receiveFrame(_ frame: EventFrame, _ context: inout AgentContext) {
@@ -106,7 +84,7 @@ extension PeerMirror {
     }
     inbox.accept(frame)
     if inbox.received == before {
-      // Repeated or early: say again where we are, for the sender's timers.
+      // The server forgets a stream on which it hears nothing.
       context.send(acknowledgement, to: origin, .control)
       acknowledged = acknowledgeable
     }
@@ -126,14 +104,12 @@ extension PeerMirror {
     return settings.isBesideSource && isWriting ? acknowledged : inbox.acknowledgeable
   }
 
-  private var acknowledgement: FederationMessage {
-    .acknowledge(stream, through: acknowledgeable, hasGap: inbox.hasGap)
-  }
+  private var acknowledgement: FederationMessage { .acknowledge(stream, through: acknowledgeable) }
 
-  mutating func endStream() {
-    inbox.endStream()
-    hasConnection = false
-    resendAt = .distantFuture
+  /// Closes the connection, if there is one.
+  mutating func endStream(_ context: inout AgentContext) {
+    if hasConnection { context.effects.append(.disconnect(from: origin)) }
+    (hasConnection, pingAt) = (false, .distantFuture)
   }
 
   /// Waits before opening again.
@@ -149,15 +125,11 @@ extension PeerMirror {
     case .reopen: return connect(&context)
     case .timedOut:
       context.effects.append(.observe(.streamDead, of: origin))
-      endStream()
+      endStream(&context)
       return backOff(&context)
-    case nil: guard reflector.isListening, context.now >= resendAt else { return }
+    case nil: guard reflector.isListening, context.now >= pingAt else { return }
     }
-    resendAt = context.now + patience.next()
-    if reflector.phase == .watching {
-      context.send(.ping(stream), to: origin, .heartbeat)
-    } else {
-      sendRequest(&context)
-    }
+    pingAt = .distantFuture
+    context.send(.ping(stream), to: origin, .heartbeat)
   }
 }

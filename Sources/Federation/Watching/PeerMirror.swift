@@ -5,9 +5,9 @@ import FedsimSimKernel
 /// The importer's side of a watch: keeps copies of what one origin shows it in the importer's
 /// store, in the origin's order, and a cursor in the same transactions.
 ///
-/// listing -> watching -> gone -> listing, over streams that may lose, double and reorder packets,
-/// or fall silent. Every transaction compares the cursor with what the mirror last knew, so a
-/// transaction of unknown outcome that surfaces late, or a second mirror, changes nothing.
+/// It lists, watches, and lists again when the history is gone. A stream keeps its order, but may
+/// fall silent or fail at any time. Every transaction compares the cursor with what the mirror last
+/// knew, so a late transaction of unknown outcome, or a second mirror, changes nothing.
 public struct PeerMirror: Sendable {
   public let origin: ClusterID
   public let importer: ClusterID
@@ -18,6 +18,10 @@ public struct PeerMirror: Sendable {
     /// been running for long.
     case started(cursor: Store.KeyRecord?, epoch: UInt32, isSettled: Bool = false)
     case message(FederationMessage)
+    /// A part of a large message has arrived at this time.
+    case dataArrived(at: SimTime)
+    /// The connection has been reset, or could not be made.
+    case connectionFailed
     /// The transaction was applied at this revision of the importer's store.
     case committed(CommitToken, at: Revision)
     /// Its comparison failed; the cursor's record as it was where it was applied.
@@ -45,9 +49,8 @@ public struct PeerMirror: Sendable {
   var cursorModRevision = Revision(0)
 
   // The stream.
-  var patience: DoublingBackoff
-  /// The instant at which the request under way, or a ping, is sent again.
-  var resendAt = SimTime.distantFuture
+  /// The time of the next ping; the distant future while the mirror waits for an answer.
+  var pingAt: SimTime = .distantFuture
   /// The wait until the first ping, as if its streams had been open for long; nil once it is used.
   var firstPing: SimDuration?
   var hasConnection = false
@@ -94,7 +97,6 @@ public struct PeerMirror: Sendable {
     self.settings = settings
     reflector = Reflector(settings.reflectorPolicy, draws: draws)
     budget = CopyBudget(settings, view)
-    patience = DoublingBackoff(settings.retransmit)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
 
@@ -134,6 +136,12 @@ public struct PeerMirror: Sendable {
     case .message(let message):
       guard reflector.isListening, message.stream == stream else { return false }
       receive(message, &context)
+    case .dataArrived(let time):
+      guard reflector.isListening, time > reflector.lastActivity else { return false }
+      reflector.recordMessage(fromServer: true, at: time)
+      // The server must hear from its client too, as it would through HTTP/2's window updates.
+      context.send(.ping(stream), to: origin, .heartbeat)
+    case .connectionFailed: return handle(.message(.closed(stream, .refused)), &context)
     case .committed(let token, let revision): commitSucceeded(token, revision, &context)
     case .rejected(let token, let record): commitRejected(token, record, &context)
     case .noSpace(let token): handleNoSpace(token, &context)
@@ -156,9 +164,9 @@ public struct PeerMirror: Sendable {
   mutating func advance(_ context: inout AgentContext) {
     proposeNext(&context)
     acknowledge(&context)
-    let resend = reflector.isListening ? resendAt : .distantFuture
+    let ping = reflector.isListening ? pingAt : .distantFuture
     let deadline = min(
-      reflector.nextDeadline, resend, pending?.retryAt ?? nextRetryTime, sweepAt,
+      reflector.nextDeadline, ping, pending?.retryAt ?? nextRetryTime, sweepAt,
       budget.nextDeadline)
     alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
@@ -181,7 +189,7 @@ public struct PeerMirror: Sendable {
     reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
     budget.forgetClaims()
-    hasConnection = false
+    endStream(&context)
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
     if settings.habits.contains(.forgetsCursor), !isSettled { reflector.relistReason = .restarted }
@@ -190,7 +198,7 @@ public struct PeerMirror: Sendable {
 
   /// Ends the process after an error, as etcdctl make-mirror does.
   mutating func exit(_ context: inout AgentContext) {
-    endStream()
+    endStream(&context)
     reflector.stop()
     pending = nil
     context.effects.append(.observe(.exited, of: origin))
@@ -198,7 +206,7 @@ public struct PeerMirror: Sendable {
 
   /// Starts the process again, which copies everything that the source has now.
   private mutating func restart(_ context: inout AgentContext) {
-    endStream()
+    endStream(&context)
     pending = nil
     reflector.restart(at: context.now)
     adopt(context.store.record(of: context.catalogue.cursorKey(of: origin)))
@@ -227,7 +235,6 @@ public struct PeerMirror: Sendable {
   }
 
   private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {
-    if holdIfOutOfOrder(message, &context) { return }
     reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: context.now)
     switch message {
     case .opened: watchRuns(&context)
@@ -239,13 +246,13 @@ public struct PeerMirror: Sendable {
       exit(&context)
     case .gone:
       if reflector.handleCompaction() { connect(&context) } else { backOff(&context) }
-    case .pong: quiet(context.now)
+    case .pong: schedulePing(at: context.now)
     case .closed(_, let reason):
       context.effects.append(.observe(.streamClosed(reason), of: origin))
       // An orderly end costs no wait and leaves the connection; anything else may meet a server
       // that cannot serve.
       if reason == .expired { return connect(&context) }
-      endStream()
+      endStream(&context)
       backOff(&context)
     case .open, .nextPage, .acknowledge, .ping: break
     }

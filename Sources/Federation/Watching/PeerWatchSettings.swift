@@ -12,10 +12,7 @@ public struct PeerWatchSettings: Equatable, Sendable {
   public var streamDeadAfter: SimDuration
   /// The time between two bookmarks on an idle watch (Kubernetes: about a minute).
   public var bookmarkEvery: SimDuration
-  /// First and longest wait for an answer before something is sent again, doubling between
-  /// (initial RTO of RFC 6298: 1 s).
-  public var retransmit: ClosedRange<SimDuration>
-  /// Frames of events under way and not acknowledged at most.
+  /// The most frames that a server sends before the importer has acknowledged them.
   public var windowFrames: Int
   /// Objects in a page of a list.
   public var pageSize: Int
@@ -47,13 +44,16 @@ public struct PeerWatchSettings: Equatable, Sendable {
   /// The process of a make-mirror, which exits after an error; nil for all other mirrors.
   public var process: MirrorProcess?
   var isBesideSource: Bool { process?.isBesideSource == true }
+  /// The TCP_USER_TIMEOUT of the importer's socket; nil if it has none.
+  public var userTimeout: SimDuration? {
+    process?.isBesideSource == false ? MirrorProcess.writeTimeout : nil
+  }
 
   public init(
     batchLimit: Int = 128,
     backoff: ClosedRange<SimDuration> = .seconds(1) ... .seconds(30),
     streamDeadAfter: SimDuration = .seconds(45),
     bookmarkEvery: SimDuration = .seconds(60),
-    retransmit: ClosedRange<SimDuration> = .seconds(1) ... .seconds(16),
     windowFrames: Int = 256,
     pageSize: Int = 500,
     watchLifetime: ClosedRange<SimDuration> = .seconds(1_800) ... .seconds(3_600),
@@ -66,7 +66,6 @@ public struct PeerWatchSettings: Equatable, Sendable {
     self.backoff = backoff
     self.streamDeadAfter = streamDeadAfter
     self.bookmarkEvery = bookmarkEvery
-    self.retransmit = retransmit
     self.windowFrames = windowFrames
     self.pageSize = pageSize
     self.watchLifetime = watchLifetime

@@ -8,7 +8,7 @@ extension WatchServer {
     if settings.isBesideSource, !bufferNews(context.store, context.catalogue) {
       return closeAsCompacted(stream, &context)
     }
-    while !window.isFull, scanned < context.store.revision {
+    while hasRoom, scanned < context.store.revision {
       guard let events = nextEvents(context.store, context.catalogue) else {
         return closeAsCompacted(stream, &context)
       }
@@ -68,10 +68,9 @@ extension WatchServer {
       after: sent, through: scanned, asOf: asOf(context.store, context.now), events: events)
     sent = scanned
     bookmarkAt = context.now + settings.bookmarkEvery
-    window.append(frame, now: context.now)
+    unacknowledged.append(frame.through)
     if settings.isBesideSource { writeDeadline = context.now + MirrorProcess.writeTimeout }
-    if isStalled { return }
-    let message = Self.message(stream, frame)
+    let message = FederationMessage(frame, of: stream)
     context.send(message, to: importer, message.cause)
   }
 
@@ -88,7 +87,6 @@ extension WatchServer {
       return
     }
     guard mode == .watching else { return }
-    if let frame = window.timedOut(at: context.now) { resend(frame, &context) }
     if context.now >= bookmarkAt { sendBookmark(&context) }
     if context.now >= compareAt { sendDigest(&context) }
   }
@@ -109,13 +107,12 @@ extension WatchServer {
   /// The wait before it checks again whether everything was sent.
   private static let digestRetry = SimDuration.milliseconds(100)
 
-  /// One that moves the importer on must arrive and is sent like events; the others are signs of
-  /// life.
+  /// Sends a bookmark. One that advances the importer's cursor counts as a frame, and any other
+  /// only shows that the watch is alive.
   private mutating func sendBookmark(_ context: inout AgentContext) {
     guard let stream else { return }
-    if scanned > sent, !window.isFull, !settings.isBesideSource { return send([], &context) }
+    if scanned > sent, hasRoom, !settings.isBesideSource { return send([], &context) }
     bookmarkAt = context.now + settings.bookmarkEvery
-    if isStalled { return }
     let isComplete = scanned == sent
     let frame = EventFrame(
       after: sent, through: sent, asOf: isComplete ? asOf(context.store, context.now) : nil,
@@ -132,7 +129,6 @@ extension WatchServer {
     guard mode != .idle else { return .distantFuture }
     let forgetting = lastHeard + settings.serverForgetsAfter
     let digest = mode == .watching ? compareAt : .distantFuture
-    return min(
-      min(forgetting, expiresAt, digest), min(window.retransmitAt, bookmarkAt, writeDeadline))
+    return min(min(forgetting, expiresAt, digest), bookmarkAt, writeDeadline)
   }
 }

@@ -40,7 +40,8 @@ public struct WatchServer: Sendable {
   var scanned = Revision(0)
   /// Whether the window closed before all of the store's news was looked at.
   var isBehind = false
-  var window: SendWindow
+  /// The last revision of each frame that the importer has not acknowledged.
+  var unacknowledged: FIFOQueue<Revision> = FIFOQueue()
   var bookmarkAt = SimTime.distantFuture
   var expiresAt = SimTime.distantFuture
   /// For a make-mirror beside this source, the time at which the write in flight fails.
@@ -69,13 +70,11 @@ public struct WatchServer: Sendable {
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
     self.draws = draws
-    window = SendWindow(
-      limit: settings.isBesideSource ? 1 : settings.windowFrames, retransmit: settings.retransmit)
   }
 
-  /// Whether the connection of a make-mirror waits for a retransmission. TCP then sends no new
-  /// frames.
-  var isStalled: Bool { settings.process != nil && window.isRecovering }
+  /// Whether the importer has room for another frame. A make-mirror beside this source writes one
+  /// revision at a time.
+  var hasRoom: Bool { unacknowledged.count < (settings.isBesideSource ? 1 : settings.windowFrames) }
 
   /// Whether a watch runs, as far as the server knows.
   public var isWatching: Bool { mode == .watching }
@@ -138,18 +137,17 @@ public struct WatchServer: Sendable {
     lastHeard = context.now
     switch message {
     case .nextPage(_, let index): sendPage(index, &context)
-    case .acknowledge(_, let through, let hasGap):
+    case .acknowledge(_, let through):
       guard mode == .watching else { return }
-      for frame in window.acknowledge(through: through, hasGap: hasGap, now: context.now) {
-        resend(frame, &context)
-      }
-      if window.isEmpty { writeDeadline = .distantFuture }
+      while let end = unacknowledged.first, end <= through { _ = unacknowledged.popFirst() }
+      if unacknowledged.isEmpty { writeDeadline = .distantFuture }
       sendNews(&context)
-    case .ping: context.send(.pong(stream, after: sent), to: importer, .heartbeat)
+    case .ping: context.send(.pong(stream), to: importer, .heartbeat)
     case .open, .opened, .events, .bookmark, .page, .gone, .pong, .closed: break
     }
   }
 
+  /// Begins the stream `asked`. A repeated request only gets its answer again.
   private mutating func open(
     _ asked: StreamID, _ request: OpenRequest, _ context: inout AgentContext
   ) {
@@ -226,15 +224,6 @@ public struct WatchServer: Sendable {
     context.send(.page(stream, page), to: importer, .list)
   }
 
-  func resend(_ frame: EventFrame, _ context: inout AgentContext) {
-    guard let stream else { return }
-    context.send(Self.message(stream, frame), to: importer, .retry)
-  }
-
-  static func message(_ stream: StreamID, _ frame: EventFrame) -> FederationMessage {
-    frame.events.isEmpty ? .bookmark(stream, frame) : .events(stream, frame)
-  }
-
   /// Ends `stream`, and tells the importer that the history that it needs has been compacted.
   mutating func closeAsCompacted(_ stream: StreamID, _ context: inout AgentContext) {
     forget()
@@ -245,8 +234,7 @@ public struct WatchServer: Sendable {
   mutating func forget() {
     mode = .idle
     isBehind = false
-    window.removeAll()
-    buffered = []
+    (unacknowledged, buffered) = (FIFOQueue(), [])
     snapshot = ListSnapshot()
     (bookmarkAt, expiresAt, writeDeadline) = (.distantFuture, .distantFuture, .distantFuture)
   }

@@ -37,6 +37,7 @@ extension FederationState {
       let hasPods = engine.region(of: cluster) == region && !transport.isFull[cluster]
       defer { if hasPods { reconcilePods(in: cluster, &engine) } }
       guard transport.region(of: cluster) == region else { continue }
+      transport.network.endConnections(of: cluster, &engine)
       reconnectAgent(of: cluster, &engine)
       transport.hubLeases[cluster].reset()
       transport.recoveredAt[cluster] = engine.now
@@ -45,6 +46,7 @@ extension FederationState {
       // The controllers of a Kubernetes cluster start when one of its candidates wins the Lease.
       if transport.isFull[cluster] {
         stepAgent(cluster, .serversStarted, &engine)
+        reportEndedConnections(of: cluster, &engine)
       } else {
         startAgent(cluster, as: { .started(epoch: $0, isSettled: false) }, &engine)
         stopAgentIfCrashed(cluster, &engine)
@@ -68,28 +70,15 @@ extension FederationState {
     }
   }
 
-  /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
-  mutating func deliverMessage(_ slot: UInt32, _ engine: inout Engine) {
-    let packet = transport.takePacket(slot, &engine)
-    guard transport.refreshAgentIfRunning(packet.to, engine) else {
-      return transport.scheduleRetransmission(of: packet, &engine)
-    }
-    if transport.isFull[packet.to], !transport.agents[packet.to].isServing,
-      let refusal = packet.message.refusal
-    {
-      _ = transport.send(refusal, from: packet.to, to: packet.from, .control, &engine)
-      return
-    }
-    stepAgent(packet.to, .message(packet.message, from: packet.from), &engine)
-  }
-
   /// Fires the timer of `component` in the agent of `cluster`, unless the agent is down.
   mutating func wake(
     _ component: AgentComponent, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    if transport.refreshAgentIfRunning(cluster, engine) {
-      stepAgent(cluster, .wake(component), &engine)
+    guard transport.refreshAgentIfRunning(cluster, engine) else { return }
+    if case .mirror(let origin) = component {
+      reportPartialData(from: origin, to: cluster, &engine)
     }
+    stepAgent(cluster, .wake(component), &engine)
   }
 
   /// Tells an agent that its transaction was applied at `revision`, or that its comparison failed
@@ -202,13 +191,9 @@ extension FederationState {
     if engine.tracesSystem { trace(effect, in: cluster, engine) }
     switch effect {
     case .send(let message, let peer, let cause):
-      checker.checkMessage(message, from: cluster, to: peer, engine)
-      let arrival = transport.send(message, from: cluster, to: peer, cause, &engine)
-      if engine.tracesSystem { trace(message, from: cluster, to: peer, arrival: arrival, engine) }
-      if case .write(let write) = message, let arrival {
-        checker.clock.recordCall(
-          write, from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
-      }
+      send(message, from: cluster, to: peer, cause, &engine)
+    case .disconnect(let origin):
+      transport.network.close(ClusterConnection(.watch, from: cluster, to: origin), &engine)
     case .commit(let token, let mutations, let work):
       if engine.disruptions.activeCount > 0 {
         transport.timeOutMemberIfSilent(of: cluster, &engine)

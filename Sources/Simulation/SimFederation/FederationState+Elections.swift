@@ -30,10 +30,16 @@ extension FederationState {
     if !isLeader, transport.agents[cluster].isLeader {
       stepAgent(cluster, .controllersStopped, &engine)
     }
-    let hasMoved = transport.move(cluster, to: region, member: member, engine)
+    let hasMoved = transport.move(cluster, to: region, member: member, &engine)
     guard transport.refreshAgentIfRunning(cluster, engine) else { return }
-    if hasMoved { stepAgent(cluster, .serversStarted, &engine) }
+    if hasMoved {
+      stepAgent(cluster, .serversStarted, &engine)
+      reportEndedConnections(of: cluster, &engine)
+    }
     if isLeader, !transport.agents[cluster].isLeader, transport.hubLeases[cluster].isLeading {
+      for peer in setup.peers(of: cluster) {
+        transport.network.close(ClusterConnection(.calls, from: cluster, to: peer), &engine)
+      }
       startAgent(cluster, as: { .controllersStarted(epoch: $0) }, &engine)
     }
     notifyAgentOfStoreChange(transport.localMembers[cluster], &engine)

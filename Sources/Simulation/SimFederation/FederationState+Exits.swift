@@ -10,44 +10,84 @@ extension FederationState {
   mutating func watchHubLeases(_ engine: inout Engine) {
     guard setup.strategy.hasPullAgents, setup.agents.electsAtHub else { return }
     for cluster in leases.indices
-    where cluster != setup.center && transport.hubLeases[cluster].nextCall == nil {
+    where cluster != setup.center && transport.hubLeases[cluster].timer == nil {
       transport.hubLeases[cluster].beginRenewals(at: engine.now)
-      scheduleHubLeaseCall(of: cluster, &engine)
+      scheduleHubLeaseTimer(of: cluster, &engine)
     }
   }
 
-  private func scheduleHubLeaseCall(of cluster: ClusterID, _ engine: inout Engine) {
-    guard let time = transport.hubLeases[cluster].nextCall else { return }
-    engine.schedule(.hubLeaseCall(cluster), at: time, in: cluster)
+  private func scheduleHubLeaseTimer(of cluster: ClusterID, _ engine: inout Engine) {
+    guard let time = transport.hubLeases[cluster].timer else { return }
+    engine.schedule(.hubLeaseTimer(cluster), at: time, in: cluster)
   }
 
   /// Lets the agent of `cluster` call the hub to renew its Lease, to start, or to take the Lease.
-  mutating func callHubForLease(of cluster: ClusterID, _ engine: inout Engine) {
-    let hub = setup.center
-    var succeeds = transport.refreshAgentIfRunning(hub, engine) && transport.agents[hub].isServing
-    if let out = path(from: cluster, to: hub), let back = path(from: hub, to: cluster) {
-      succeeds = succeeds && !engine.isCut((out, back))
+  mutating func fireHubLeaseTimer(of cluster: ClusterID, _ engine: inout Engine) {
+    guard transport.hubLeases[cluster].timer == engine.now else { return }
+    defer { scheduleHubLeaseTimer(of: cluster, &engine) }
+    guard !transport.isDown(cluster, engine) else {
+      transport.hubLeases[cluster].reset()
+      return transport.hubLeases[cluster].beginRenewals(at: engine.now + AgentLease.retryPeriod)
     }
-    if transport.isDown(cluster, engine) { transport.hubLeases[cluster].reset() }
-    switch transport.hubLeases[cluster].call(succeeds: succeeds, at: engine.now) {
-    case .exited:
+    switch transport.hubLeases[cluster].fireTimer(at: engine.now) {
+    case .calls:
+      let call = transport.hubLeases[cluster].call
+      if let delay = transport.network.refusalTime(from: cluster, to: setup.center, engine) {
+        let refusal = FederationEvent.hubLeaseResponse(cluster, call: call, succeeded: false)
+        return engine.schedule(refusal, at: engine.now + delay, in: cluster)
+      }
+      sendLeaseMessage(.hubLeaseRequest(cluster, call: call), .out, call, of: cluster, &engine)
+    case .exits:
       countExits(1, of: cluster, engine)
       stepAgent(cluster, .controllersStopped, &engine)
-    case .leads where !transport.isFull[cluster]:
+      for purpose in [ClusterConnection.Purpose.watch, .calls] {
+        transport.network.close(
+          ClusterConnection(purpose, from: cluster, to: setup.center), &engine)
+      }
+    }
+  }
+
+  mutating func answerLeaseCall(_ call: UInt32, of cluster: ClusterID, _ engine: inout Engine) {
+    guard transport.refreshAgentIfRunning(setup.center, engine) else { return }
+    let succeeded = transport.agents[setup.center].isServing
+    let response = FederationEvent.hubLeaseResponse(cluster, call: call, succeeded: succeeded)
+    sendLeaseMessage(response, .back, call, of: cluster, &engine)
+  }
+
+  mutating func endLeaseCall(
+    _ call: UInt32, of cluster: ClusterID, succeeded: Bool, _ engine: inout Engine
+  ) {
+    guard call == transport.hubLeases[cluster].call else { return }
+    let isElected = transport.hubLeases[cluster].endCall(succeeded: succeeded, at: engine.now)
+    // The agent of a Kubernetes cluster starts with that cluster's next notice.
+    if isElected, !transport.isFull[cluster] {
       relocateAgent(
         of: cluster, to: transport.region(of: cluster), member: transport.localMembers[cluster],
         isLeader: !leases[cluster].crashed.contains(leases[cluster].holder), &engine)
-    // The agent of a Kubernetes cluster starts with that cluster's next notice.
-    case .leads, nil: break
     }
     // Until the next fault, every renewal would succeed, so they need not be simulated.
     if transport.hubLeases[cluster].isRenewing, engine.disruptions.activeCount == 0,
-      !transport.isFull[hub], engine.plan.steps.isEmpty,
-      engine.groups[hub].plan.skipsIdleHeartbeats != false
+      !transport.isFull[setup.center], engine.plan.steps.isEmpty,
+      engine.groups[setup.center].plan.skipsIdleHeartbeats != false
     {
-      transport.hubLeases[cluster].nextCall = nil
+      transport.hubLeases[cluster].timer = nil
     }
-    scheduleHubLeaseCall(of: cluster, &engine)
+    scheduleHubLeaseTimer(of: cluster, &engine)
+  }
+
+  /// Sends the request or the response of `call`. Neither counts as traffic, because they are
+  /// simulated only while one could fail.
+  private mutating func sendLeaseMessage(
+    _ arrival: FederationEvent, _ direction: ConnectionDirection, _ call: UInt32,
+    of cluster: ClusterID, _ engine: inout Engine
+  ) {
+    let connection = ClusterConnection(.calls, from: cluster, to: setup.center)
+    let actor = engine.agentActor(direction == .out ? setup.center : cluster)
+    var message = RemoteMessage(
+      bytes: FederationMessage.requestBytes, as: nil, arrival: arrival, .message, actor: actor)
+    message.onLoss = .hubLeaseResponse(cluster, call: call, succeeded: false)
+    message.expiry = engine.now + transport.callTimeout
+    transport.network.hold(message, in: connection, direction, &engine)
   }
 
   /// Counts the exit of the make-mirror from `origin` to `cluster`, and schedules its restart.

@@ -208,12 +208,6 @@ extension FederationSetup {
       watches: federation.watches, agents: federation.controllers,
       placement: federation.strategy.hasHub ? hub : nil)
     for clock in federation.clocksAhead { clockOffsets[ClusterID(clock.group)] = clock.by }
-    if watches.process != nil {
-      // Linux repeats a segment after 200 ms and a round trip, and then waits twice as long.
-      let farthest = agents.map { a in agents.map { plan.delay(from: a, to: $0) }.max() ?? 0 }.max()
-      let first = SimDuration(nanoseconds: 2 * (farthest ?? 0)) + .milliseconds(200)
-      watches.retransmit = first...max(first, .seconds(120))
-    }
     peerHealth = federation.peerHealth
     sharesServices = federation.authority != nil && federation.exportsServices
     relaysServices = federation.relaysServices

@@ -96,11 +96,11 @@ extension FederationState {
     }
   }
 
-  /// Adds `message` to the timeline if it carries a version of the traced object.
+  /// Adds the `fate` of `packet` to the timeline if it carries a version of the traced object.
   @inline(never) func trace(
-    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, arrival: SimTime?,
-    _ engine: Engine
+    _ packet: FederationTransport.Envelope, _ fate: FederationTransport.Departure, _ engine: Engine
   ) {
+    let (cluster, peer, departure) = (packet.from, packet.to, packet.heldSince ?? engine.now)
     guard tracedObject != nil else { return }
     func add(_ key: KeyID, _ value: Value?, _ carrier: ObjectEvent.Carrier) {
       let (role, object) = engine.keys.catalogue.meaning(of: key)
@@ -108,13 +108,20 @@ extension FederationState {
         return
       }
       let identity = value.flatMap { version(of: object, in: $0) }
-      engine.trace(.sent(identity: identity, carrier, to: peer, arrival: arrival), in: cluster)
+      let event: ObjectEvent =
+        switch fate {
+        case .held: .held(identity: identity, to: peer)
+        case .lost: .sent(identity: identity, carrier, to: peer, at: departure, arrival: nil)
+        case .arrives(let time):
+          .sent(identity: identity, carrier, to: peer, at: departure, arrival: time)
+        }
+      engine.trace(event, in: cluster)
     }
     func add(_ write: RemoteWrite, _ carrier: ObjectEvent.Carrier) {
       if case .copy(let key, let value) = write.content { add(key, value, carrier) }
       if case .tombstone(let key) = write.content { add(key, nil, carrier) }
     }
-    switch message {
+    switch packet.message {
     case .stream(.events(_, let frame)):
       for event in frame.events { add(event.key, event.value, .watch) }
     case .stream(.page(_, let page)):

@@ -7,6 +7,10 @@ import FedsimSimKernel
 
 public enum FederationEvent: EventPayload {
   case messageArrived(slot: UInt32)
+  /// A message that its connection held has expired, or the connection has ended.
+  case messageLost(slot: UInt32)
+  /// TCP or a ping has ended a connection, or its dial has failed.
+  case connectionFailed(ClusterConnection)
   /// A timer of one component of a cluster's agent fired.
   case wake(ClusterID, AgentComponent)
   /// The oldest transaction of a cluster's agent may have timed out.
@@ -20,12 +24,13 @@ public enum FederationEvent: EventPayload {
   case leaseCheck(ClusterID)
   /// The user of a step checks that the hub has stored the change of a service.
   case submit(ServiceID, step: Int)
-  /// An agent is due to call the hub for its Lease.
-  case hubLeaseCall(ClusterID)
+  /// An agent is due to call the hub for its Lease, or has waited too long for an answer.
+  case hubLeaseTimer(ClusterID)
+  /// That call has reached the hub, or its result has reached the agent.
+  case hubLeaseRequest(ClusterID, call: UInt32)
+  case hubLeaseResponse(ClusterID, call: UInt32, succeeded: Bool)
   /// A make-mirror that has exited is started again.
   case mirrorRestart(ClusterID, origin: ClusterID)
-  /// TCP repeats the hub's health probe in this slot.
-  case probeRetransmission(slot: UInt32)
   /// The clock of a cluster has come close enough to the timestamp of a deferred update.
   case deferralEnded(KeyID, ClusterID)
   /// An agent has waited for its etcd member for the time of a request.
@@ -41,9 +46,12 @@ public enum FederationEvent: EventPayload {
     case .commitDue: 90
     case .leaseCheck: 91
     case .submit: 92
-    case .hubLeaseCall: 110
+    case .hubLeaseTimer: 110
     case .mirrorRestart: 111
-    case .probeRetransmission: 112
+    case .messageLost: 112
+    case .connectionFailed: 140
+    case .hubLeaseRequest: 141
+    case .hubLeaseResponse: 142
     case .deferralEnded: 120
     case .memberTimeout: 121
     }
@@ -91,15 +99,19 @@ public struct FederationState: Sendable {
   public mutating func handle(_ event: FederationEvent, _ engine: inout Engine) {
     switch event {
     case .messageArrived(let slot): deliverMessage(slot, &engine)
+    case .messageLost(let slot): discardMessage(slot, &engine)
+    case .connectionFailed(let connection): reportFailure(of: connection, &engine)
     case .wake(let cluster, let component): wake(component, in: cluster, &engine)
     case .commitTimeout(let cluster): expireCommits(in: cluster, &engine)
     case .podStarted(let service, let cluster): podStarted(service, in: cluster, &engine)
     case .exportDue(let service, let cluster): export(service, from: cluster, &engine)
     case .commitDue(let number): transport.sendCommit(number)
     case .leaseCheck(let cluster): checkLease(of: cluster, &engine)
-    case .hubLeaseCall(let cluster): callHubForLease(of: cluster, &engine)
+    case .hubLeaseTimer(let cluster): fireHubLeaseTimer(of: cluster, &engine)
+    case .hubLeaseRequest(let cluster, let call): answerLeaseCall(call, of: cluster, &engine)
+    case .hubLeaseResponse(let cluster, let call, let succeeded):
+      endLeaseCall(call, of: cluster, succeeded: succeeded, &engine)
     case .mirrorRestart(let cluster, let origin): restartMirror(from: origin, to: cluster, &engine)
-    case .probeRetransmission(let slot): transport.retransmitProbe(slot, &engine)
     case .deferralEnded(let key, let cluster):
       acceptUpdates(of: key, in: cluster, after: nil, engine)
     case .memberTimeout(let cluster): leaveSilentMember(of: cluster, &engine)

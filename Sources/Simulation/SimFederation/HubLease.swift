@@ -4,11 +4,12 @@ import FedsimSimKernel
 /// The process of an agent whose leader election Lease is at the hub (Karmada, cmd/agent/app). It
 /// exits when it cannot renew the Lease, and a kubelet restarts it. There is no standby.
 struct HubLease: Sendable {
-  enum Outcome: Sendable { case exited, leads }
+  /// What the process does when its timer fires.
+  enum Action: Sendable { case calls, exits }
 
   private enum Phase: Equatable, Sendable {
-    /// The process leads. Its renewals have failed since the given time, if there is one.
-    case leading(failingSince: SimTime?)
+    /// The process leads. It has been trying to renew since the given time, if there is one.
+    case leading(tryingSince: SimTime?)
     /// The process needs the hub's API discovery to start.
     case starting(since: SimTime)
     /// The process waits for the Lease of its predecessor to expire.
@@ -21,53 +22,67 @@ struct HubLease: Sendable {
   /// The time that a process needs to start and to fill its caches (measured).
   private static let startTime: SimDuration = .seconds(3)
 
-  private var phase: Phase = .leading(failingSince: nil)
+  private var phase: Phase = .leading(tryingSince: nil)
   private var restarts: RestartBackoff = RestartBackoff()
   private var draws: Draws
-  /// The time of the next call to the hub; nil while no fault can make one fail.
-  var nextCall: SimTime?
+  /// The time of the next call to the hub, or the end of the wait for an answer; nil while no fault
+  /// can make a call fail.
+  var timer: SimTime?
+  /// The number of the only call whose answer still counts.
+  private(set) var call: UInt32 = 0
 
   init(draws: Draws) { self.draws = draws }
 
   var isLeading: Bool { if case .leading = phase { true } else { false } }
-  var isRenewing: Bool { phase == .leading(failingSince: nil) }
+  var isRenewing: Bool { phase == .leading(tryingSince: nil) }
 
   /// Begins to follow the renewals, which have had a random phase since before the run.
   mutating func beginRenewals(at now: SimTime) {
-    nextCall = now + draws.duration(below: AgentLease.retryPeriod)
+    timer = now + draws.duration(below: AgentLease.retryPeriod)
   }
 
   /// Replaces the process, because its whole cluster has restarted.
-  mutating func reset() { (phase, restarts) = (.leading(failingSince: nil), RestartBackoff()) }
+  mutating func reset() { (phase, restarts) = (.leading(tryingSince: nil), RestartBackoff()) }
 
-  /// Makes the call that is due, and sets `nextCall`.
-  mutating func call(succeeds: Bool, at now: SimTime) -> Outcome? {
-    nextCall = now + AgentLease.retryPeriod
-    switch phase {
-    case .leading(let since):
-      if now - (since ?? now) >= Self.renewDeadline { return exit(at: now) }
-      phase = .leading(failingSince: succeeds ? nil : since ?? now)
-    case .starting(let since) where now - since >= Self.dialTimeout: return exit(at: now)
-    case .starting where succeeds:
-      // client-go counts the duration of a Lease from when it first sees it.
-      phase = .campaigning
-      nextCall =
-        now + Self.startTime + AgentLease.duration
-        + draws.duration(below: AgentLease.retryPeriod * 2)
-    case .starting(let since):
-      // TCP repeats its connection request after 1, 3, 7 and 15 s.
-      nextCall = since + min((now - since) * 2 + .seconds(1), Self.dialTimeout)
-    case .campaigning:
-      guard succeeds else { return nil }
-      phase = .leading(failingSince: nil)
-      return .leads
+  /// Begins the call that is due, or exits if the earlier ones have failed for too long.
+  mutating func fireTimer(at now: SimTime) -> Action {
+    precondition(timer == now, "the timer of a Lease fired at the wrong time")
+    call += 1
+    if isRenewing { phase = .leading(tryingSince: now) }
+    if let deadline, deadline <= now {
+      let start = now + restarts.next(at: now, under: .kubelet)
+      (phase, timer) = (.starting(since: start), start)
+      return .exits
     }
-    return nil
+    timer = deadline ?? now + Self.renewDeadline
+    return .calls
   }
 
-  private mutating func exit(at now: SimTime) -> Outcome {
-    let start = now + restarts.next(at: now, under: .kubelet)
-    (phase, nextCall) = (.starting(since: start), start)
-    return .exited
+  /// Handles the result of the latest call. Returns whether the process has become the leader.
+  mutating func endCall(succeeded: Bool, at now: SimTime) -> Bool {
+    call += 1
+    timer = now + AgentLease.retryPeriod
+    guard succeeded else {
+      timer = min(now + AgentLease.retryPeriod, deadline ?? .distantFuture)
+      return false
+    }
+    let isElected = phase == .campaigning
+    if case .starting = phase {
+      // client-go counts the duration of a Lease from when it first sees it.
+      let jitter = draws.duration(below: AgentLease.retryPeriod * 2)
+      (phase, timer) = (.campaigning, now + Self.startTime + AgentLease.duration + jitter)
+    } else {
+      phase = .leading(tryingSince: nil)
+    }
+    return isElected
+  }
+
+  /// The time at which the process exits unless a call succeeds; nil if it keeps trying.
+  private var deadline: SimTime? {
+    switch phase {
+    case .leading(let since): since.map { $0 + Self.renewDeadline }
+    case .starting(let since): since + Self.dialTimeout
+    case .campaigning: nil
+    }
   }
 }

@@ -312,7 +312,7 @@ final class ResolvedPlanTests: XCTestCase {
       ],
       // No scenario says these.
       unseen: [
-        "retransmit", "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
+        "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
         "fetchesLists", "keepsOrphans", "habits", "dialTimeout", "pollLag",
         "backoffLasts", "listsAfter", "copyRetry", "keepalive", "waitsEvenly", "costs",
       ])

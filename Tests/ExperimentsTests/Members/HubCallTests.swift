@@ -111,7 +111,7 @@ final class HubCallTests: XCTestCase {
         "karmada-pull" + keys, exist: true, seconds: seconds + 120,
         faults: "{ at: 6s, for: \(seconds)s, kind: partition, isolate: far }")
     }
-    XCTAssertEqual(try cut(7).sum(.agentExits), 0)
+    XCTAssertEqual(try cut(4).sum(.agentExits), 0)
     // The processes start 11, 51, 101, 171 and 281 s after the cut, and lead 18 to 22 s later.
     for (seconds, exits, start) in [(48, 2, 51.0), (150, 4, 171), (220, 5, 281)] {
       let outcome = try cut(seconds)

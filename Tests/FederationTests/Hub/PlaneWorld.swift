@@ -8,6 +8,7 @@ final class PlaneWorld {
     case deliver(AgentMessage, from: Int)
     case commit(CommitToken?, [Mutation])
     case wake(AgentComponent)
+    case reset(server: Int)
   }
 
   static let commitTime = SimDuration.milliseconds(5)
@@ -99,7 +100,12 @@ final class PlaneWorld {
       let cluster = Int(agenda.currentActor.index)
       switch event {
       case .deliver(let message, let peer):
-        if !isCut[cluster] { meet(cluster, .message(message, from: ClusterID(peer))) }
+        if isCut[cluster] {
+          lose(message, from: peer, to: cluster)
+        } else {
+          meet(cluster, .message(message, from: ClusterID(peer)))
+        }
+      case .reset(let server): meet(cluster, .watchConnectionFailed(ClusterID(server)))
       case .wake(let part):
         if part == .drift { driftWakes += 1 }
         if !losesWakes { meet(cluster, .wake(part)) }
@@ -113,6 +119,13 @@ final class PlaneWorld {
     }
   }
 
+  /// Drops a message. A watch cannot go on without it, so its connection fails.
+  private func lose(_ message: AgentMessage, from sender: Int, to receiver: Int) {
+    guard case .stream(let message) = message else { return }
+    let (client, server) = message.isForServer ? (sender, receiver) : (receiver, sender)
+    schedule(.reset(server: server), after: .zero, client)
+  }
+
   private func meet(_ cluster: Int, _ input: FederationAgent.Input) {
     var effects: [AgentEffect] = []
     planes[cluster].step(
@@ -121,15 +134,18 @@ final class PlaneWorld {
       switch effect {
       case .send(let message, let peer, let cause):
         sent[cause, default: 0] += 1
-        guard !isCut[cluster] else { continue }
-        schedule(.deliver(message, from: cluster), after: Self.oneWay, Int(peer.index))
+        if isCut[cluster] {
+          lose(message, from: cluster, to: Int(peer.index))
+        } else {
+          schedule(.deliver(message, from: cluster), after: Self.oneWay, Int(peer.index))
+        }
       case .commit(let token, let mutations, let work):
         schedule(.commit(token, mutations), after: work + Self.commitTime, cluster)
       case .wake(let part, let time):
         schedule(.wake(part), after: max(.zero, time - now) + wakeDelay, cluster)
       case .evicted(let member): evicted.append((member, now))
       case .stopped(let isDown): stops.append((cluster, isDown, now))
-      case .observe, .judged, .refused, .ignoredWrite: break
+      case .disconnect, .observe, .judged, .refused, .ignoredWrite: break
       }
     }
   }

@@ -203,19 +203,18 @@ extension ScenarioCheck {
   static var detection: [Self] {
     [
       Self(
-        "healthy clusters evicted after a hub outage: ocm", 1...3, mean: 2.9, "members",
-        rule:
-          "every stored lease is over 300 s old; a few are renewed before the hub's first check",
+        "healthy clusters evicted after a hub outage: ocm", 1...3, mean: 2.4, "members",
+        rule: "every stored lease is over 300 s old; a renewal is in time if one of its SYNs comes "
+          + "in the 2 s before the hub's first check: 13 s of a period of 67 s",
         source: "OCM hub/lease",
         .init(
           preset: "ocm", faults: [.regionLoss("hub", for: 310, at: 200)],
           seconds: 530)
       ) { $0.faultImpactCount(of: "evicted") },
       Self(
-        "healthy clusters evicted after a hub outage: clusternet", 1...3, mean: 2.9, "members",
-        rule:
-          "every stored status report is over 540 s old; a few are updated before the hub's first "
-          + "check",
+        "healthy clusters evicted after a hub outage: clusternet", 1...3, mean: 2.8, "members",
+        rule: "every stored status report is over 540 s old; as for ocm, an update is in time in "
+          + "13 s of a period of 180 s",
         source: "Clusternet lifecycle",
         .init(
           preset: "clusternet", faults: [.regionLoss("hub", for: 550, at: 200)],

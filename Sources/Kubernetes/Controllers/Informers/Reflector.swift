@@ -86,9 +86,7 @@ public struct Reflector: Sendable {
   }
 
   /// Makes the stream that was just opened time out if it has no first message after `timeout`.
-  public mutating func limitDial(to timeout: SimDuration) {
-    dialTimeout = min(timeout, policy.idleTimeout)
-  }
+  public mutating func limitDial(to timeout: SimDuration) { dialTimeout = timeout }
 
   /// Records a message on the stream. A refused connection is not `fromServer`.
   public mutating func recordMessage(fromServer: Bool, at now: SimTime) {

@@ -135,11 +135,11 @@ extension ScenarioSchema {
         Key.manual(
           "oneWay", .boolean, default: .bool(false),
           "Whether the partition drops only the packets sent by the `from` or `isolate` side. "
-            + "TCP needs acknowledgments, so etcd's connections stall in both directions."),
+            + "TCP needs acknowledgments, so connections stall in both directions."),
         Key.stored(
           "refuse", \.refuses, .boolean,
-          "Whether connections between federated clusters are refused instead of silently dropped, "
-            + "so that the caller gets an error after one round trip."),
+          "Whether connections between federated clusters are reset and refused instead of "
+            + "stalled, so that the caller gets an error after one round trip."),
       ]),
     .init(
       "linkDelay", "Changes the latency of the link between two regions.",

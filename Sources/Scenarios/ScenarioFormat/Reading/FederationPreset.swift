@@ -44,6 +44,8 @@ package enum FederationPreset: String, CaseIterable {
       plan.watches.process = MirrorProcess()
       // etcdctl's keepalive timeout is 6 s, and gRPC pings at most every 10 s.
       (plan.watches.keepalive, plan.watches.streamDeadAfter) = (.seconds(10), .seconds(16))
+      // gRPC's minConnectTimeout.
+      plan.watches.dialTimeout = .seconds(20)
     }
     (plan.watches.costs, plan.system.hubCosts) = (copyCosts, hubCosts)
     return plan

@@ -94,7 +94,12 @@ extension PlanBuilder {
     if !strategy.has(.makeMirror) { plan.watches.process = nil }
     if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
     if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
-    if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
+    if view.has("streamDeadAfter") {
+      plan.watches.keepalive = nil
+      plan.watches.dialTimeout = plan.watches.dialTimeout.map {
+        min($0, plan.watches.streamDeadAfter)
+      }
+    }
     if groups.allSatisfy({ $0.plan.members.count == 1 }) { plan.watches.pollLag = nil }
     // OCM's operator polls less often where it runs a single agent, which it does in a cluster with
     // one control-plane node (pkg/operator/helpers/helpers.go, DetermineReplica).

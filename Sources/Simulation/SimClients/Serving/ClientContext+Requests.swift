@@ -225,19 +225,36 @@ extension ClientContext {
 
   /// Forwards the request of `id` from `member` to another `cluster` of the federation.
   mutating func forward(_ id: OperationID, from member: MemberIndex, to cluster: ClusterID) {
+    let connection = ClusterConnection(.forwards, from: engine.cluster(of: member), to: cluster)
     guard let target = federation?.transport.localMembers[cluster],
-      let path = federation?.path(from: engine.cluster(of: member), to: cluster)
+      federation?.path(from: connection.client, to: cluster) != nil
     else { return fail(id, from: member, .notOwner) }
     let payload = operations[id].kind.isRead ? 0 : Int(operations[id].value.sizeInBytes)
     (operations[id].forwarder, operations[id].member) = (member, target)
-    guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .forward)
-    else { return }
-    guard operations[id].isGivenUp else {
-      return schedule(
-        RequestEvent.requestArrived(operations.attempt(at: id)), for: target, at: arrival)
+    if let delay = federation?.transport.network.refusalTime(
+      from: connection.client, to: cluster, engine)
+    {
+      (operations[id].isAnswered, operations[id].failure) = (true, .refused)
+      let refusal = RequestEvent.forwardedResponseArrived(id, isFailure: true)
+      return schedule(refusal, for: member, at: now + delay)
     }
-    heldWrites[id] = HeldWrite(operation: operations[id])
-    schedule(RequestEvent.heldRequestArrived(operations.attempt(at: id)), for: target, at: arrival)
+    let (bytes, attempt) = (Engine.requestBytes + payload, operations.attempt(at: id))
+    if let arrival = federation?.transport.network.sendAtOnce(
+      bytes: bytes, over: connection, .out, as: .forward, &engine)
+    {
+      guard operations[id].isGivenUp else {
+        return schedule(RequestEvent.requestArrived(attempt), for: target, at: arrival)
+      }
+      schedule(RequestEvent.heldRequestArrived(attempt), for: target, at: arrival)
+    } else {
+      var message = RemoteMessage(
+        bytes: bytes, as: .forward, arrival: RequestEvent.heldRequestArrived(attempt), .client,
+        actor: ActorID(target))
+      (message.expiry, message.onLoss) = (operations[id].deadline, .heldRequestCanceled(id))
+      guard federation?.transport.network.hold(message, in: connection, .out, &engine) == true
+      else { return }
+    }
+    if operations[id].kind.changesObjects { heldWrites[id] = HeldWrite(operation: operations[id]) }
   }
 
   /// Records the time for the client writes that `member` is about to forward to its leader.

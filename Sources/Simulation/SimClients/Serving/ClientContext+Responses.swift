@@ -129,10 +129,18 @@ extension ClientContext {
     guard let forwarder = operations[id].forwarder else {
       return sendToClient(id, from: member, bytes: bytes, isFailure: isFailure)
     }
-    let path = federation?.path(from: engine.cluster(of: member), to: engine.cluster(of: forwarder))
-    guard let path, let arrival = engine.send(bytes: bytes, on: path, as: .forward) else { return }
+    let connection = ClusterConnection(
+      .forwards, from: engine.cluster(of: forwarder), to: engine.cluster(of: member))
     let event = RequestEvent.forwardedResponseArrived(id, isFailure: isFailure)
-    schedule(event, for: forwarder, at: arrival)
+    if let arrival = federation?.transport.network.sendAtOnce(
+      bytes: bytes, over: connection, .back, as: .forward, &engine)
+    {
+      return schedule(event, for: forwarder, at: arrival)
+    }
+    var message = RemoteMessage(
+      bytes: bytes, as: .forward, arrival: event, .client, actor: ActorID(forwarder))
+    message.expiry = operations[id].deadline
+    federation?.transport.network.hold(message, in: connection, .back, &engine)
   }
 
   /// Relays the response of another cluster to the client, if the forwarding member is still up.

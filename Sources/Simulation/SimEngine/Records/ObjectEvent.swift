@@ -28,8 +28,11 @@ public enum ObjectEvent: Equatable, Sendable {
   public enum Carrier: String, Sendable { case watch, list, push, gossip }
 
   case written(Write)
-  /// A message with this version has left for another cluster. `arrival` is nil if it is lost.
-  case sent(identity: UInt64?, Carrier, to: ClusterID, arrival: SimTime?)
+  /// A message with this version left for another cluster at the given time. `arrival` is nil if it
+  /// is lost.
+  case sent(identity: UInt64?, Carrier, to: ClusterID, at: SimTime, arrival: SimTime?)
+  /// Such a message waits in its connection. `sent` follows when it arrives or is lost.
+  case held(identity: UInt64?, to: ClusterID)
   /// The cluster serves these versions, or a successor of them, from now on; oldest first.
   case copied([LagSample], proposedAt: SimTime)
   /// What the conflict rule does with the version that the cluster is about to report as `copied`.

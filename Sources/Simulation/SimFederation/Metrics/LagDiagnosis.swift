@@ -101,8 +101,15 @@ struct LagDiagnosis: Sendable {
     {
       return .silentMember
     }
+    if setup.strategy.carrier == .push, link.origin == setup.center,
+      let cause = stallCause(
+        of: .init(.calls, from: link.origin, to: link.importer), transport, engine)
+    {
+      return cause
+    }
     if link.origin == setup.authority, let cause = hubLagCause(transport, engine) {
       if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
+      if cause == .workers, awaitsLostCall(on: link, transport, engine) { return .lostCall }
       // Further workers would wait for the same lost packets.
       let waitsForPackets =
         cause == .workers && isRetransmitting(between: link.origin, and: link.importer, engine)
@@ -112,8 +119,7 @@ struct LagDiagnosis: Sendable {
       if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
     }
     if let hub = setup.authority, link.origin == hub {
-      let heal = engine.disruptions.lastHeal
-      if transport.agents[hub].awaitsCall(to: link.importer, sentBefore: heal) { return .lostCall }
+      if awaitsLostCall(on: link, transport, engine) { return .lostCall }
       if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
     }
     if setup.placement?.rollout != nil { return .rollout }
@@ -122,6 +128,20 @@ struct LagDiagnosis: Sendable {
     case .list: .listInterval
     case .watch, .push: .transit
     }
+  }
+
+  /// Returns whether the hub waits for a call that a cut has destroyed. One that still waits in its
+  /// connection, or has only just left it, is not lost.
+  private func awaitsLostCall(
+    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> Bool {
+    let heal = engine.disruptions.lastHeal
+    guard transport.agents[link.origin].awaitsCall(to: link.importer, sentBefore: heal) else {
+      return false
+    }
+    let connection = ClusterConnection(.calls, from: link.origin, to: link.importer)
+    guard let state = transport.network.state(of: connection, engine) else { return true }
+    return engine.now - state.lastResumption > ReplicationMonitor.convergedLag
   }
 
   /// Returns whether the agent of `cluster` waits for an etcd member that does not answer, or the
@@ -160,7 +180,11 @@ struct LagDiagnosis: Sendable {
     let waitsForPackets = transport.agents[setup.center].mostlyAwaitsCalls { member in
       isRetransmitting(between: setup.center, and: member, engine)
     }
-    return waitsForPackets ? .retransmission : .workers
+    if waitsForPackets { return .retransmission }
+    let waitsForLink = transport.agents[setup.center].mostlyAwaitsCalls { member in
+      isCongested(from: setup.center, to: member, engine)
+    }
+    return waitsForLink ? .link : .workers
   }
 
   /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
@@ -168,15 +192,14 @@ struct LagDiagnosis: Sendable {
     from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause? {
     let now = engine.now
-    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
-    let isCongested = Congestion.DelayCause.allCases.contains {
-      engine.network.congestion.backlog(by: $0, on: link, at: now) >= OverloadMeter.saturatedWait
-    }
+    let stall = stallCause(of: ClusterConnection(.watch, from: to, to: from), transport, engine)
     switch transport.agents[to].mirrorBlocker(of: from) {
     case .writeLimit: return .copyWriteLimit
     case .exportLimit: return .exportLimit
     case .debounce: return .debounce
-    case .claims: return .claims
+    case .claims:
+      return stallCause(of: ClusterConnection(.calls, from: to, to: from), transport, engine)
+        ?? .claims
     case .callLimit: return .callLimit
     case .stopped: return .mirrorStopped
     case .retryBackoff: return .copyRetry
@@ -184,7 +207,8 @@ struct LagDiagnosis: Sendable {
       // A mirror of full lists also waits between two lists.
       return setup.strategy.carrier == .list && transport.agents[to].hasConnection(to: from)
         ? .listInterval : .reconnectBackoff
-    case _ where isCongested: return .link
+    case _ where stall != nil: return stall
+    case _ where isCongested(from: from, to: to, engine): return .link
     case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
     case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
     // Copies also pile up behind a slow commit, which a larger batch would not shorten.
@@ -195,15 +219,25 @@ struct LagDiagnosis: Sendable {
     case .listing where setup.strategy.carrier != .list: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
-      if setup.strategy.carrier == .list { return .retransmissionBackoff }
-      // Once the watch has timed out, the silence is that of an attempt to reconnect.
-      guard let timeout = transport.agents[to].watchDeadline(of: from) else { return .connectRetry }
-      // The timer that fires first ends the silence.
-      let retransmission = transport.agents[from].nextRetransmission(to: to) ?? .distantFuture
-      return retransmission < timeout ? .retransmissionBackoff : .deadStream
+      // Nothing waits in the connection, so the server has lost the stream.
+      return .deadStream
     case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
     }
+  }
+
+  /// Returns what `connection` still waits for after a cut; nil if it is not waiting.
+  private func stallCause(
+    of connection: ClusterConnection, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause? {
+    guard let state = transport.network.state(of: connection, engine) else { return nil }
+    if state.isDialing { return .connectRetry }
+    guard state.isStalled, let retransmission = state.nextRetransmission else { return nil }
+    guard connection.purpose == .watch,
+      let timeout = transport.agents[connection.client].watchDeadline(of: connection.server)
+    else { return .retransmissionBackoff }
+    // The timer that fires first ends the silence.
+    return retransmission < timeout ? .retransmissionBackoff : .deadStream
   }
 
   /// Returns whether a fault adds a notable time to the commits of `cluster`.
@@ -211,6 +245,14 @@ struct LagDiagnosis: Sendable {
     let members = engine.groups[cluster].members
     let slow = members.filter { engine.members[$0].disk.extra >= OverloadMeter.saturatedWait }
     return slow.count > members.count / 2 || slow.contains { $0 == engine.groups[cluster].leader }
+  }
+
+  private func isCongested(from: ClusterID, to: ClusterID, _ engine: Engine) -> Bool {
+    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+    return Congestion.DelayCause.allCases.contains {
+      engine.network.congestion.backlog(by: $0, on: link, at: engine.now)
+        >= OverloadMeter.saturatedWait
+    }
   }
 
   private func isRetransmitting(between a: ClusterID, and b: ClusterID, _ engine: Engine) -> Bool {

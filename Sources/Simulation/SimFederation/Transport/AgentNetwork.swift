@@ -2,9 +2,18 @@ import FedsimFederation
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// The network paths between the agents of a federation. The agent of a cluster that spans regions
-/// can move between them.
-struct AgentNetwork: Sendable {
+/// The network paths and the TCP connections between the agents of a federation. The agent of a
+/// cluster that spans regions can move between them.
+public struct AgentNetwork: Sendable {
+  /// The state of one connection. A federation can have a million, so the engine simulates one only
+  /// from its first message that might wait or be lost.
+  struct Socket: Sendable {
+    var id: ConnectionID?
+    /// Until then, the bytes of its latest round trip, and the start of that.
+    var recentBytes: UInt16 = 0
+    var roundStart: SimTime = .zero
+  }
+
   /// The network location of each agent.
   private(set) var stations: IndexedTable<ClusterID, Station>
   /// The locations at which each agent can run, one in each region of its cluster.
@@ -15,13 +24,24 @@ struct AgentNetwork: Sendable {
   /// The paths between the sites of peers of which one can move, by the keys of both ends. Never
   /// iterated.
   private var sitePaths: [[UInt64]: PathID] = [:]
+  /// The TCP_USER_TIMEOUT of a mirror's socket; nil if it has none.
+  let watchUserTimeout: SimDuration?
+  /// The indexes of all of these paths.
+  private(set) var pathIndexes: Range<Int> = 0..<0
+  /// The connections by purpose, and then by the path from their client. A purpose that has not
+  /// been used has none.
+  var sockets: ContiguousArray<ContiguousArray<Socket>> = ContiguousArray(
+    ClusterConnection.Purpose.allCases.map { _ in [] })
 
   /// Opens all paths now, because a path that is opened during a partition would not be cut.
   init(_ setup: FederationSetup, sites: IndexedTable<ClusterID, [Station]>, _ engine: inout Engine)
   {
     (self.sites, stations) = (sites, IndexedTable(sites.map { $0[0] }))
+    watchUserTimeout = setup.watches.userTimeout
     paths = ContiguousArray(repeating: nil, count: sites.count * sites.count)
     var movable: [(ClusterID, ClusterID)] = []
+    let firstPath = engine.network.pathCount
+    defer { pathIndexes = firstPath..<engine.network.pathCount }
     for a in sites.indices {
       for b in setup.peers(of: a) {
         paths[index(a, b)] = engine.openPath(from: stations[a], to: stations[b])

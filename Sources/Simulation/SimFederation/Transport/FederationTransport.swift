@@ -10,15 +10,6 @@ import FedsimSimKernel
 /// Hosts the federation agent of every cluster. It carries their messages over the network, and
 /// their transactions to the local etcd members.
 public struct FederationTransport: Sendable {
-  /// A message in flight between two agents.
-  struct Envelope: Sendable {
-    let from: ClusterID
-    let to: ClusterID
-    let message: AgentMessage
-    /// For a hub's health probe, the time after which TCP repeats it if it is lost.
-    var retransmitAfter: SimDuration?
-  }
-
   /// A transaction whose outcome an agent is waiting for.
   struct Commit: Sendable {
     let cluster: ClusterID
@@ -44,7 +35,7 @@ public struct FederationTransport: Sendable {
   private(set) var largestBacklog: Int?
   /// The number of times that each agent has started.
   private var epochs: IndexedTable<ClusterID, UInt32>
-  private(set) var network: AgentNetwork
+  public var network: AgentNetwork
   /// The process of each agent, if its Lease is at the hub.
   var hubLeases: IndexedTable<ClusterID, HubLease>
   /// The hub; nil if there is none.
@@ -59,8 +50,10 @@ public struct FederationTransport: Sendable {
   /// The transactions that have succeeded at a revision that their agent's store may still lack.
   private var awaited: [(number: CommitNumber, revision: Revision)] = []
   /// The number of connections over which each watch message is sent.
-  private let watchers: Int
-  private(set) var packets: Slab<Envelope> = Slab()
+  let watchers: Int
+  let detector: PeerHealth?
+  let callTimeout: SimDuration
+  var packets: Slab<Envelope> = Slab()
   private var commits = Slab<Commit>()
   /// Each cluster's transactions by deadline, including some that have already finished.
   private var deadlines: IndexedTable<ClusterID, DeadlineQueue<CommitNumber>>
@@ -82,6 +75,7 @@ public struct FederationTransport: Sendable {
       sites.indices.map { FederationAgent($0, full.contains($0) ? setupOfFull : setup, seed: seed) }
     )
     startedAt = IndexedTable(repeating: .zero, count: count)
+    (detector, callTimeout) = (setup.peerHealth, setup.agents.callTimeout)
     (hub, recoveredAt) = (setup.authority, startedAt)
     hubLeases = IndexedTable(
       (0..<count).map { HubLease(draws: Draws(seed: seed, .federation, UInt64($0), 7)) })
@@ -118,10 +112,11 @@ public struct FederationTransport: Sendable {
   /// Puts the agent of `cluster` in `region`, where it reads `member` if that is up. Returns
   /// whether its region has changed.
   mutating func move(
-    _ cluster: ClusterID, to region: Int, member: MemberIndex, _ engine: Engine
+    _ cluster: ClusterID, to region: Int, member: MemberIndex, _ engine: inout Engine
   ) -> Bool {
     if engine.members[member].isUp { localMembers[cluster] = member }
     guard region != self.region(of: cluster) else { return false }
+    network.endConnections(of: cluster, isMoving: true, &engine)
     network.move(cluster, to: region)
     return true
   }
@@ -173,78 +168,6 @@ public struct FederationTransport: Sendable {
         engine.emit(.count(.apiCalls, labels, Int64(count)))
       }
     }
-  }
-
-  // MARK: Messages
-
-  /// Returns the network path between the agents of two clusters; nil if they are not peers.
-  func path(from a: ClusterID, to b: ClusterID) -> PathID? {
-    network.path(from: a, to: b)
-  }
-
-  /// Sends `message` and returns its arrival time, or nil if it is lost. If a fault refuses the
-  /// connection, the sender receives the refusal after one round trip.
-  mutating func send(
-    _ message: AgentMessage, from a: ClusterID, to b: ClusterID, _ cause: TrafficCause,
-    _ engine: inout Engine
-  ) -> SimTime? {
-    var packet = Envelope(from: a, to: b, message: message)
-    if a == hub, case .probe = message { packet.retransmitAfter = .milliseconds(200) }
-    return send(packet, cause, &engine)
-  }
-
-  /// Sends the probe in `slot` again, unless the hub is down.
-  mutating func retransmitProbe(_ slot: UInt32, _ engine: inout Engine) {
-    guard let packet = packets.remove(slot), !isDown(packet.from, engine) else { return }
-    _ = send(packet, .heartbeat, &engine)
-  }
-
-  /// Repeats a lost `packet` if it is a hub's probe. The wait doubles until no probe lasts as long.
-  mutating func scheduleRetransmission(of packet: Envelope, _ engine: inout Engine) {
-    guard let wait = packet.retransmitAfter, wait < .seconds(16) else { return }
-    var packet = packet
-    packet.retransmitAfter = wait * 2
-    engine.schedule(
-      .probeRetransmission(slot: packets.insert(packet)), at: engine.now + wait, in: packet.from)
-  }
-
-  private mutating func send(_ packet: Envelope, _ cause: TrafficCause, _ engine: inout Engine)
-    -> SimTime?
-  {
-    let (a, b, message) = (packet.from, packet.to, packet.message)
-    guard let path = path(from: a, to: b) else { return nil }
-    let copies = if case .stream = message { watchers } else { 1 }
-    let bytes = message.wireBytes * copies
-    if let arrival = engine.send(
-      bytes: bytes, on: path, as: .federation(cause), connections: copies)
-    {
-      scheduleArrival(packet, at: arrival, &engine)
-      return arrival
-    }
-    let stations = network.stations
-    if let refusal = message.refusal, engine.refusesConnection(from: stations[a], to: stations[b]) {
-      let oneWay = SimDuration(nanoseconds: engine.plan.delay(from: stations[a], to: stations[b]))
-      scheduleArrival(
-        Envelope(from: b, to: a, message: refusal), at: engine.now + oneWay * 2, &engine)
-    } else {
-      scheduleRetransmission(of: packet, &engine)
-    }
-    return nil
-  }
-
-  private mutating func scheduleArrival(
-    _ packet: Envelope, at arrival: SimTime, _ engine: inout Engine
-  ) {
-    let event = FederationEvent.messageArrived(slot: packets.insert(packet))
-    engine.schedule(event, at: arrival, .message, actor: engine.agentActor(packet.to))
-  }
-
-  /// Removes and returns the packet that has arrived in `slot`, and adds it to the run's digest.
-  mutating func takePacket(_ slot: UInt32, _ engine: inout Engine) -> Envelope {
-    guard let packet = packets.remove(slot) else { preconditionFailure("a packet arrived twice") }
-    engine.addToDigest(packet.message.digestWord)
-    engine.addToDigest(UInt64(packet.message.wireBytes))
-    return packet
   }
 
   // MARK: Transactions

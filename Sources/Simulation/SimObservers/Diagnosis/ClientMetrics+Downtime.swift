@@ -90,6 +90,9 @@ extension ClientContext {
     {
       return .unreachable
     }
+    if entry != member, isForwardStalled(from: engine.cluster(of: entry), to: cluster) {
+      return .clientRetransmission
+    }
     if needsLeader, let leader, let stage = stage(of: member, under: leader) { return stage }
     if engine.runtimes[member].catchUp != nil { return .catchUp }
     // A renewal also waits until the leader has applied its log.
@@ -113,6 +116,15 @@ extension ClientContext {
       !engine.isCut(clients[client][member].path)
     else { return nil }
     return engine.connections[connection].isBackingOff ? .clientRetransmission : .slowRequests
+  }
+
+  /// Returns whether the connection for forwarded requests still waits after a cut.
+  private func isForwardStalled(from entry: ClusterID, to owner: ClusterID) -> Bool {
+    let connection = ClusterConnection(.forwards, from: entry, to: owner)
+    guard let state = federation?.transport.network.state(of: connection, engine) else {
+      return false
+    }
+    return state.isBackingOff || state.isDialing
   }
 
   /// Returns what keeps `member` from following `leader`; nil if it does.

@@ -70,6 +70,9 @@ struct InjectedFault: Sendable {
     case .regionLoss(let region): system.setRegion(region, isLost: begins)
     case .linkDelay, .linkLoss, .memberLoss, .partition:
       system.engine.setNetworkFault(index, begins: begins)
+      if begins, plan.refuses {
+        system.context.federation?.transport.network.resetRefusedConnections(&system.context.engine)
+      }
       for region in regions {
         system.context.federation?.trace(
           begins ? .cut : .joined, inRegion: region, system.context.engine)

@@ -109,10 +109,11 @@ final class CopyTracer {
     case .scheduled: scheduledAt = scheduledAt ?? now
     case .ordered(let member, _) where isWanted, .withdrawn(let member) where isWanted:
       routes[member.number].orderedAt = routes[member.number].orderedAt ?? now
-    case .sent(_, let carrier, let peer, let arrival)
+    case .sent(_, let carrier, let peer, let departure, let arrival)
     where isWanted && routes[peer.number].copy == nil:
       let new = Transfer(
-        sender: cluster, carrier: carrier, version: number, sent: now, arrival: arrival ?? now)
+        sender: cluster, carrier: carrier, version: number, sent: departure,
+        arrival: arrival ?? now)
       let first = routes[peer.number].transfers.first
       if arrival == nil {
         routes[peer.number].lost = routes[peer.number].lost ?? new

@@ -99,8 +99,9 @@ final class ObjectTimeline {
     case .written(let write):
       "\(version) is written "
         + "(\(write.endpoints.map { counted($0, "endpoint") } ?? "\(write.bytes) bytes"))"
-    case .sent(_, let carrier, let peer, nil) where carrier != .gossip:
+    case .sent(_, let carrier, let peer, _, nil) where carrier != .gossip:
       "\(version) is lost on its way to \(name(peer))"
+    case .held(_, let peer): "\(version) waits in TCP on its way to \(name(peer))"
     case .sent, .merged: nil
     case .deferred: "\(version) arrives and is held back, because its timestamp is too far ahead"
     case .copied(let samples, _):

@@ -56,7 +56,8 @@ struct VersionBook {
         number: count, writer: cluster, isDeletion: write.isDeletion, text: text)
       byIdentity[write.identity] = byTime[now]
       return byTime[now]
-    case .sent(let identity, _, _, _), .ordered(_, let identity): return byIdentity[identity]
+    case .sent(let identity, _, _, _, _), .held(let identity, _), .ordered(_, let identity):
+      return byIdentity[identity]
     case .deferred(let identity): return byIdentity[identity]
     case .withdrawn: return byIdentity[nil]
     case .copied(let samples, _): return samples.last.flatMap { byTime[$0.acknowledgedAt] }
