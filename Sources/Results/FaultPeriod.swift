@@ -32,7 +32,8 @@ package struct FaultPeriod: Hashable, Sendable {
 package struct PeriodResult: Sendable {
   /// The metrics that a run records for each period: its figures, and the evidence for its causes.
   package static let metrics: [Metric] = [
-    .syncLag, .lagWithOutage, .lagBeyondOutage, .lagBy, .watchDelay, .kindDowntimeStage, .failedBy,
+    .syncLag, .lagWithOutage, .lagBeyondOutage, .lagBy, .lagOnceConverged, .watchDelay,
+    .kindDowntimeStage, .failedBy,
     .errors, .queueWait, .addedDelay, .walFsync, .elections, .leaderChanges, .stepDowns, .preVotes,
     .candidacies, .leaderless, .outOfContact, .retransmissionWait, .disconnected,
     .keepAliveTimeouts, .leasesLostBy, .apiRootCauses, .clusterDown,

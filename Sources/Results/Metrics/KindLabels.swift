@@ -124,7 +124,7 @@ public enum LagCause: String, CaseIterable, Sendable {
   case batchLimit
   /// The link between the clusters is congested or loses packets.
   case link
-  /// Gossip carries only a few updates per round.
+  /// Gossip carries only a few updates per round, and its datagrams can be lost.
   case gossip
   /// A cluster is down or cut off.
   case outage

@@ -6,7 +6,8 @@ extension Metric {
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
-    .lagBy, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage, .clusterDown,
+    .lagBy, .lagOnceConverged, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage,
+    .clusterDown,
     .loadDowntime, .unanswered, .inFlight, .idleLoad,
   ]
 
@@ -139,6 +140,10 @@ extension Metric {
     needs: [.federation],
     meaning: "In a run with a fault or a step, the missing copies between two regions, summed over "
       + "the samples of federation.lagShare.")
+  public static let lagOnceConverged: Metric = Metric(
+    .scalar, "federation.lagOnceConverged", "missing copies once converged", .count, .lower,
+    [.from, .to, .kind], needs: [.federation],
+    meaning: "The part of federation.lagBy after a fault's last change has arrived everywhere.")
   public static let kindDowntime: Metric = Metric(
     .scalar, "client.worstDowntime", "downtime of the worst kind", .duration, .lower,
     [.cluster, .region, .operation], needs: [.load], aggregation: .maximum,

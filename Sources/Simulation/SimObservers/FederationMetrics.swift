@@ -86,7 +86,7 @@ struct FederationMetrics: Sendable {
       lagCauses = LagSampler(federation, isDisturbed: !plan.faults.isEmpty || !plan.steps.isEmpty)
     }
     lagCauses?.sample(
-      federation.transport, federation.replication.ledger, federation.shared,
+      federation.transport, federation.replication, federation.shared,
       in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)
   }
 

@@ -166,6 +166,17 @@ final class CauseTests: XCTestCase {
       [holders, "load.0.lease.ttl=3s", cut], names: "load.lease.ttl", cure: "30s", .leasesLost)
   }
 
+  /// In sum, the later changes spend far longer in transit than the cut holds up the few in it.
+  func testTheLagOfAShortCutIsNotBlamedOnTheUsualWaitsAfterIt() throws {
+    let cut = fault(#""kind": "partition", "isolate": "aws:us-east-2""#, for: "1500ms")
+    let run = try outcome([
+      local, #"federation={ "strategy": "hubPush" }"#, cut, "duration=2m",
+      "load.0.arrivals.poisson=2/s",
+    ])
+    let lead = ReportSummary([run]).verdict().lead
+    XCTAssertTrue(lead.contains("the partition") || lead.contains("TCP"), lead)
+  }
+
   func testDeadEndpoints() throws {
     try LongRun.require()
     let shop = #"{ "name": "shop", "endpoints": { "aws:us-east-2": 1, "aws:ap-southeast-1": 1 } }"#

@@ -45,7 +45,7 @@ extension LagCause {
     case .workers: named("the hub's worker pool", .hubWorkers)
     case .batchLimit: named("agents committing one batch of copies at a time", .batchLimit)
     case .link: outcome.congestedLink ?? named("a congested link", nil)
-    case .gossip: named("gossip, which carries only a few updates per round", nil)
+    case .gossip: named("gossip, whose small rounds can miss a cluster until a full exchange", nil)
     case .outage: outcome.interruptionOfReplication
     case .lostCommit:
       named("an agent waiting for a commit that was lost in an election", .requestTimeout)

@@ -75,9 +75,15 @@ extension MeasuredCauses {
 
   /// Returns the share of each of `lagKinds` in the period and the place of `figure`.
   private func shares(of row: ScoreRow, _ figure: ScoreFigure) -> [Int64] {
-    let records = row.isNormal ? [] : missingCopies(behind: row, figure)
+    let records = row.isNormal ? [] : missingCopies(.lagBy, behind: row, figure)
+    // The usual waits of later changes would outweigh those that a short fault has caused.
+    let later =
+      isOfChangesInFault(row, figure) ? missingCopies(.lagOnceConverged, behind: row, figure) : []
     let counts = Self.lagKinds.map { cause in
-      records.filter { $0.labels[.kind] == cause }.reduce(0) { $0 &+ $1.scalar }
+      func total(of records: [MetricRecord]) -> Int64 {
+        records.filter { $0.labels[.kind] == cause }.reduce(0) { $0 &+ $1.scalar }
+      }
+      return max(0, total(of: records) &- total(of: later))
     }
     let total = counts.reduce(0, &+)
     if total > 0 { return counts.map { partsPerMillion($0, of: total) } }
@@ -89,12 +95,22 @@ extension MeasuredCauses {
     }
   }
 
-  private func missingCopies(behind row: ScoreRow, _ figure: ScoreFigure) -> [MetricRecord] {
+  /// Returns whether `figure` is the lag of changes that were made during a fault.
+  private func isOfChangesInFault(_ row: ScoreRow, _ figure: ScoreFigure) -> Bool {
+    guard !row.isNormal, row.isLag else { return false }
+    if let period = row.measured?.period { return period == .fault }
+    return outcome.histogram(.syncLag, filter: figure.filter, phase: .fault).max
+      >= outcome.histogram(.syncLag, filter: figure.filter, phase: .after).max
+  }
+
+  private func missingCopies(_ metric: Metric, behind row: ScoreRow, _ figure: ScoreFigure)
+    -> [MetricRecord]
+  {
     // A change that is made in a fault can go on waiting after it.
     let scope = CauseScope(
       phases: row.measured.map { $0.period == .fault ? [.fault, .after] : [$0.period] })
     let leftOut = row == .lagAmongOthers ? card.struckRegions : []
-    return outcome.runs.flatMap { scope.records(of: .lagBy, in: $0) }.filter { record in
+    return outcome.runs.flatMap { scope.records(of: metric, in: $0) }.filter { record in
       let isElsewhere = [LabelName.from, .to].contains { end in
         guard row.isLag || figure.metric == .watchDelay, let own = record.labels[end] else {
           return false

@@ -16,6 +16,8 @@ public struct LagSampler: Sendable {
     let cause: LagCause
     /// Whether a partition interrupts the way between clusters that are all up.
     let isPartition: Bool
+    /// Whether the changes that the last fault has held up had all arrived before.
+    let isAfterConvergence: Bool
   }
 
   private let diagnosis: LagDiagnosis
@@ -49,10 +51,10 @@ public struct LagSampler: Sendable {
 
   /// Attributes every copy that is missing now to the cause of its delay.
   public mutating func sample(
-    _ transport: FederationTransport, _ ledger: StalenessLedger, _ shared: SharedObjects?,
-    in part: RunPart,
-    _ engine: Engine
+    _ transport: FederationTransport, _ replication: ReplicationMonitor, _ shared: SharedObjects?,
+    in part: RunPart, _ engine: Engine
   ) {
+    let ledger = replication.ledger
     samplesToSkip -= 1
     guard samplesToSkip < 0 else { return }
     samplesToSkip = links.count / 2_000
@@ -68,7 +70,8 @@ public struct LagSampler: Sendable {
           FederationLink(origin: from, importer: to ?? from), transport, engine)
       let backlog = Backlog(
         from: engine.region(of: from), to: to.map { engine.region(of: $0) }, cause: cause,
-        isPartition: isPartition)
+        isPartition: isPartition,
+        isAfterConvergence: part.phase == .after && replication.hasConverged)
       backlogs?[part][backlog, default: 0] += Int64(count)
     }
     var copies = 0
@@ -146,10 +149,12 @@ public struct LagSampler: Sendable {
       for (backlog, count) in counts.ordered(by: { $0.value < $1.value }) {
         let place = plan.labels(from: backlog.from, to: backlog.to)
         let labels = place.with(kind: backlog.cause.rawValue)
-        records.count(.lagBy, labels, count)
-        records.count(.lagBy, labels, count, phase: part.phase)
         let exact = backlog.isPartition ? place.with(kind: Blocker.partition.rawValue) : labels
-        records.count(.lagBy, exact, count, at: part.position)
+        for metric in backlog.isAfterConvergence ? [Metric.lagBy, .lagOnceConverged] : [.lagBy] {
+          records.count(metric, labels, count)
+          records.count(metric, labels, count, phase: part.phase)
+          records.count(metric, exact, count, at: part.position)
+        }
       }
     }
   }

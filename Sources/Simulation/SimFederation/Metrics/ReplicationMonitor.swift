@@ -55,6 +55,9 @@ public struct ReplicationMonitor: Sendable {
     lastRecovery = (ledger.markConvergence(at: now), now)
   }
 
+  /// Whether a fault has ended, and every change that was made before that is everywhere.
+  public var hasConverged: Bool { lastRecovery.flatMap { ledger.convergence(of: $0.mark) } != nil }
+
   /// Counts a relist on `link`, unless one is already in progress.
   mutating func beginRelist(on link: FederationLink) {
     if relisting.insert(link).inserted { relistCounts[link, default: 0] += 1 }
