@@ -8,6 +8,8 @@ public struct ScenarioWarning: Equatable, Sendable {
   package static let doubtfulChange: String = "W217"
   /// The code of the warning that a load has sent no request.
   package static let idleLoad: String = "W219"
+  /// The code of the warning that a short cut has destroyed calls of users.
+  package static let unrepeatedCalls: String = "W221"
 
   /// The code that `fedsim list codes` explains, such as "W202"; empty if it has none.
   public var code: String

@@ -96,7 +96,7 @@ public struct ScenarioResult: Sendable {
     let verdict = VerdictText(
       Judgement(judged), of: scenario.input.name, isStrict: judged.hasStrictLimits)
     let isQuiet = judged.suppressedWarnings.contains(ScenarioWarning.lenientPass)
-    let idle = judged.idleLoadWarnings.map {
+    let idle = judged.runWarnings.map {
       "warning: \(scenario.input.name): \($0.text) [\($0.code)]"
     }
     Warnings.report(lines: idle + verdict.warnings + (isQuiet ? [] : verdict.lenientPasses))

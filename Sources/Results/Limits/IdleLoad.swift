@@ -97,7 +97,7 @@ extension SeedResult {
 
 extension Outcome {
   /// A warning for each load without a measured request in some run, apart from the reader's.
-  package var idleLoadWarnings: [ScenarioWarning] {
+  var idleLoadWarnings: [ScenarioWarning] {
     guard !suppressedWarnings.contains(ScenarioWarning.idleLoad) else { return [] }
     let marks = runs.map { $0.records(of: .idleLoad).map(\.labels) }
     let names = Set(marks.joined().compactMap { $0[.load] }).sorted()

@@ -1,7 +1,8 @@
 extension Metric {
   /// The metrics that count only the calls of services, in the order of all output.
   static let callMetrics: [Metric] = [
-    .callsOffered, .callsSucceeded, .callsFailed, .callsPending, .callOKRatio, .callFailures,
+    .callsOffered, .callsCutBriefly, .callsSucceeded, .callsFailed, .callsPending, .callOKRatio,
+    .callFailures,
     .callDowntime, .callDowntimeUncertainty, .callOutageShare, .callDetection, .readyCapacity,
     .capacityShortFor, .capacityLost, .capacityLostFor, .headroom, .peakPodRate, .neededReplicas,
   ]
@@ -25,6 +26,9 @@ extension Metric {
     needs: [.calls], hasWindows: true,
     meaning: "Number of service calls that started in the measured time. It is the sum of "
       + "client.call.ok, client.call.failed and client.call.pending. A retry is not a new call.")
+  public static let callsCutBriefly: Metric = Metric(
+    .scalar, "client.call.cutBriefly", "messages lost in a short cut", .count, .lower, [],
+    needs: [.calls], meaning: "Messages of calls that a short partition has destroyed. See W221.")
   public static let callsSucceeded: Metric = Metric(
     .scalar, "client.call.ok", "answered calls", .count, .higher, [.region, .load],
     needs: [.calls], hasWindows: true, meaning: "Number of service calls that were answered.")

@@ -26,7 +26,7 @@ extension CommandContext {
   /// without `strictLimits`.
   func warnOfResults(_ outcomes: [Outcome], _ judgements: [Judgement]) {
     for (outcome, judgement) in zip(outcomes, judgements) {
-      for warning in outcome.idleLoadWarnings { warn(warning, about: outcome.name) }
+      for warning in outcome.runWarnings { warn(warning, about: outcome.name) }
       for (line, warning) in judgement.lenientPasses(of: outcome) {
         warn(warning, about: outcome.name + (line > 0 ? ", line \(line)" : ""))
       }

@@ -127,7 +127,7 @@ struct Sweep {
       isGrid = false
       wanted = try nextBisectionRuns(searches)
     }
-    warnOfIdleLoads(at: report.points)
+    warnOfRuns(at: report.points)
     for search in searches {
       guard let rule = designs[search.design].rule, let path = searched?.setting.path else {
         continue
@@ -163,13 +163,13 @@ struct Sweep {
     return ", but the design fails at \(setting.path)=\(first.values[index]) (\(failure))\(others)"
   }
 
-  /// Warns of the loads that have sent nothing at the first point that has any.
-  private func warnOfIdleLoads(at points: [SweepPoint]) {
-    let affected = points.filter { !$0.outcome.idleLoadWarnings.isEmpty }
+  /// Prints the warnings of the runs at the first point that has any.
+  private func warnOfRuns(at points: [SweepPoint]) {
+    let affected = points.filter { !$0.outcome.runWarnings.isEmpty }
     guard let first = affected.first else { return }
     let values = zip(variations, first.values).map { "\($0.path)=\($1)" }.joined(separator: ", ")
     let others = affected.count > 1 ? " and \(counted(affected.count - 1, "other point"))" : ""
-    for warning in first.outcome.idleLoadWarnings {
+    for warning in first.outcome.runWarnings {
       context.warn(warning, about: "at \(values)\(others)")
     }
   }

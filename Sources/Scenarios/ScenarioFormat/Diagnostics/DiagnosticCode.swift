@@ -56,6 +56,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case unlikeRealSystem = "W218"
   case idleLoad = "W219"
   case olderMirror = "W220"
+  case unrepeatedCalls = "W221"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -138,6 +139,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .idleLoad:
       "A load sends no request, so a strict limit on its kind of request is undecided. A load that "
         + "sends only in the warm-up gets just the warning."
+    case .unrepeatedCalls:
+      "A short partition has destroyed users' calls that real TCP would retransmit."
     case .olderMirror:
       "A cluster's etcd is older than 3.6, but make-mirror is simulated as in etcdctl 3.6."
     case .doubtfulChange:

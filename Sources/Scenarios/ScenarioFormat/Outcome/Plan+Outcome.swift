@@ -30,7 +30,7 @@ extension Plan {
     outcome.hasStrictLimits = hasStrictLimits
     outcome.suppressedWarnings = suppressedWarnings
     outcome.runs = runs.sorted { $0.seed < $1.seed }
-    outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) } + outcome.idleLoadWarnings
+    outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) } + outcome.runWarnings
     outcome.topology = topologyText
     outcome.clients = clientsText
     outcome.steps = steps.filter { $0.request == nil }.map(summary)

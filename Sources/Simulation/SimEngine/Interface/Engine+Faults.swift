@@ -44,6 +44,7 @@ struct NetworkFaults: Sendable {
   var partitions: [Int] = []
   /// The partitions that refuse connections instead of dropping packets.
   var refusals: [(fault: Int, paths: PathFilter)] = []
+  var silentPartitions: [(fault: Int, paths: PathFilter)] = []
 }
 
 /// The paths between two sets of regions or members.
@@ -138,9 +139,13 @@ extension Engine {
       updateConnections()
       for cluster in groups.indices { updateReachableLeader(of: cluster) }
       if begins, plan.faults[index].refuses { networkFaults.refusals.append((index, paths)) }
+      if begins, !plan.faults[index].refuses {
+        networkFaults.silentPartitions.append((index, paths))
+      }
       if begins { return networkFaults.partitions.append(index) }
       networkFaults.partitions.removeAll { $0 == index }
       networkFaults.refusals.removeAll { $0.fault == index }
+      networkFaults.silentPartitions.removeAll { $0.fault == index }
       disruptions.lastHeal = now
       for member in members.indices { beginCatchUp(of: member, since: now) }
     case .memberLoss:
@@ -232,6 +237,16 @@ extension Engine {
       return from.contains(.region(region)) && to.contains(.region(other))
         || from.contains(.region(other)) && to.contains(.region(region))
     }
+  }
+
+  /// Returns the planned length of the partition that drops the packets of `path`; nil if it has
+  /// none, refuses connections, or is not the only fault that cuts the path.
+  public func lengthOfSilentPartition(on path: PathID) -> SimDuration? {
+    let stream = network.streams[Int(path.index)]
+    guard stream.cuts == 1 else { return nil }
+    return networkFaults.silentPartitions.first {
+      $0.paths.contains(from: stream.source, to: stream.target)
+    }.flatMap { plan.faults[$0.fault].duration }
   }
 
   /// Returns whether a partition with `isolate` now cuts `region` off.

@@ -38,7 +38,7 @@ extension ServiceClients {
       return drop(&call, slot, .deadPod, &context)
     }
     let path = network.paths(of: call.load, to: call.entryPlace).out
-    guard let arrival = context.sendCall(on: path) else {
+    guard let arrival = context.sendCall(on: path, until: call.deadline) else {
       return drop(&call, slot, .noSite, &context)
     }
     legs.add(arrival - context.now, to: .entry, of: call, context.engine)
@@ -139,7 +139,7 @@ extension ServiceClients {
     after delay: SimDuration, _ context: inout ClientContext
   ) {
     (call.stage, call.server) = (.atServer, server)
-    guard let arrival = context.sendCall(on: path) else {
+    guard let arrival = context.sendCall(on: path, until: call.deadline) else {
       let isDead = server.pod != nil && !answers(server, context)
       return drop(&call, slot, isDead ? .deadPod : .unreachable, &context)
     }
@@ -225,7 +225,7 @@ extension ServiceClients {
     let isAtEntry = caller == nil && server.pod == nil
     let path =
       isAtEntry ? back : network.path(from: server.place, to: caller?.place ?? call.entryPlace)
-    guard let arrival = context.sendCall(on: path) else {
+    guard let arrival = context.sendCall(on: path, until: call.deadline) else {
       return drop(&call, slot, .unreachable, &context)
     }
     guard spend(arrival - now, inHopOf: slot) else { return drop(&call, slot, .timeout, &context) }
@@ -238,7 +238,7 @@ extension ServiceClients {
       return schedule(&call, slot, at: end, &context)
     }
     if !isAtEntry {
-      guard let arrival = context.sendCall(on: back) else {
+      guard let arrival = context.sendCall(on: back, until: call.deadline) else {
         return drop(&call, slot, .unreachable, &context)
       }
       end = end + (arrival - now)
@@ -301,9 +301,16 @@ extension ServiceClients {
 }
 
 extension ClientContext {
-  /// Sends a request or response over `path`, and returns when it arrives; nil if it is lost.
-  fileprivate mutating func sendCall(on path: PathID) -> SimTime? {
-    engine.send(bytes: Engine.requestBytes, on: path, as: .client, isAlone: true)
+  /// Sends a request or response over `path`, and returns when it arrives; nil if it is lost. It
+  /// counts the losses that real TCP might have repaired before the call's `deadline`.
+  fileprivate mutating func sendCall(on path: PathID, until deadline: SimTime) -> SimTime? {
+    let arrival = engine.send(bytes: Engine.requestBytes, on: path, as: .client, isAlone: true)
+    if arrival == nil, let length = engine.lengthOfSilentPartition(on: path),
+      length < min(.seconds(5), deadline - now)
+    {
+      engine.emit(.count(.callsCutBriefly, .none, 1))
+    }
+    return arrival
   }
 }
 
