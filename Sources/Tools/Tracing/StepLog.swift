@@ -130,8 +130,12 @@ final class StepLog {
         [.window: "TCP's window", .slowStart: "TCP's slow start\(cut)"][wait.cause]
     }
     let stall = run.engine.connections[connection].lastStall
-    let released = stall.upperBound.nanoseconds
-    guard stall.contains(SimTime(nanoseconds: message.start)), released <= now,
+    // The other direction can stay stalled after that of the message has resumed.
+    let isStalled = run.engine.connections[connection].isStalled
+    let resumption = run.engine.connections[connection].lastResumption
+    let released = (isStalled ? resumption : stall.upperBound).nanoseconds
+    guard stall.contains(SimTime(nanoseconds: message.start)), message.start < released,
+      released <= now,
       let lane = message.step.shape.lanes.first
     else { return }
     var step = Diagram.Step(
