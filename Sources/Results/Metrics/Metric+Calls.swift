@@ -27,7 +27,7 @@ extension Metric {
     meaning: "Number of service calls that started in the measured time. It is the sum of "
       + "client.call.ok, client.call.failed and client.call.pending. A retry is not a new call.")
   public static let callsCutBriefly: Metric = Metric(
-    .scalar, "client.call.cutBriefly", "messages lost in a short cut", .count, .lower, [],
+    .scalar, "client.call.cutBriefly", "lost in a short cut", .count, .lower, [],
     needs: [.calls], meaning: "Messages of calls that a short partition has destroyed. See W221.")
   public static let callsSucceeded: Metric = Metric(
     .scalar, "client.call.ok", "answered calls", .count, .higher, [.region, .load],

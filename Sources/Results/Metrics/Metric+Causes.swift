@@ -141,7 +141,7 @@ extension Metric {
     meaning: "In a run with a fault or a step, the missing copies between two regions, summed over "
       + "the samples of federation.lagShare.")
   public static let lagOnceConverged: Metric = Metric(
-    .scalar, "federation.lagOnceConverged", "missing copies once converged", .count, .lower,
+    .scalar, "federation.lagOnceConverged", "missing once converged", .count, .lower,
     [.from, .to, .kind], needs: [.federation],
     meaning: "The part of federation.lagBy after a fault's last change has arrived everywhere.")
   public static let kindDowntime: Metric = Metric(
