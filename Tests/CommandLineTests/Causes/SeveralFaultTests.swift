@@ -87,7 +87,7 @@ final class SeveralFaultTests: XCTestCase {
     XCTAssertEqual(alone.harms, [])
     let both = try report(
       Self.federated, loads: load, faults: crash,
-      "at: 45s, for: 10s, kind: partition, isolate: lis",
+      "at: 45s, for: 8s, kind: partition, isolate: lis",
       "at: 44s, for: 12s, kind: slowDisk, target: waw, extra: 10us")
     XCTAssertEqual(both.cause(of: "lagLongest")?.kind, "partition", both.screen)
     XCTAssertEqual(both.cause(of: "lagLongest")?.period?.faults, [1, 2])

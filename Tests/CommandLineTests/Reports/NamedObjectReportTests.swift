@@ -127,7 +127,7 @@ final class NamedObjectReportTests: XCTestCase {
   func testATraceNamesTheNewerVersionThatAClusterCommitsInstead() throws {
     try LongRun.require()
     let file = Repository.root.path + "/scenarios/objects/change-in-partition.json"
-    let trace = output("trace", file, "--object", "flags", "--set", "faults.0.for=44s")
+    let trace = output("trace", file, "--object", "flags", "--set", "faults.0.for=48s")
     assert(trace, has: "Instead of this version, ap-northeast-1 commits the deletion after")
     XCTAssertFalse(output("trace", file, "--object", "flags").contains("Instead"))
   }

@@ -247,9 +247,10 @@ struct LagDiagnosis: Sendable {
     return slow.count > members.count / 2 || slow.contains { $0 == engine.groups[cluster].leader }
   }
 
+  /// Slow start only takes round trips, and is no sign of a link that is too small.
   private func isCongested(from: ClusterID, to: ClusterID, _ engine: Engine) -> Bool {
     let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
-    return Congestion.DelayCause.allCases.contains {
+    return Congestion.DelayCause.allCases.filter { $0 != .slowStart }.contains {
       engine.network.congestion.backlog(by: $0, on: link, at: engine.now)
         >= OverloadMeter.saturatedWait
     }
