@@ -2,6 +2,7 @@
 /// its path in saved results, in which `*` stands for the name of a service, a load or a step.
 package enum Setting: String, CaseIterable, Sendable {
   case rtt, bandwidth, window, loss, warmup
+  case jitter = "network.jitter"
   case faultLength = "faults.for"
   case faultDiskDelay = "faults.extra"
   case faultLoss = "faults.loss"

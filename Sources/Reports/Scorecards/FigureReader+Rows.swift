@@ -178,7 +178,7 @@ extension SeedResult {
   }
 
   /// Returns the records of the traffic or the staleness in normal operation.
-  func normalRecords(of metric: Metric) -> [MetricRecord] {
+  package func normalRecords(of metric: Metric) -> [MetricRecord] {
     records(of: metric, byPhase: separatesNormalOperation).filter {
       $0.window == nil && $0.phase ?? .normal == .normal
     }

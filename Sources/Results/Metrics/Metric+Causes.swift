@@ -6,7 +6,8 @@ extension Metric {
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
-    .lagBy, .lagOnceConverged, .kindDowntime, .kindDowntimeStage, .lagWithOutage, .lagBeyondOutage,
+    .lagBy, .lagWait, .longestLagWait, .kindDowntime, .kindDowntimeStage, .lagWithOutage,
+    .lagBeyondOutage,
     .clusterDown,
     .loadDowntime, .unanswered, .inFlight, .idleLoad,
   ]
@@ -140,10 +141,18 @@ extension Metric {
     needs: [.federation],
     meaning: "In a run with a fault or a step, the missing copies between two regions, summed over "
       + "the samples of federation.lagShare.")
-  public static let lagOnceConverged: Metric = Metric(
-    .scalar, "federation.lagOnceConverged", "missing once converged", .count, .lower,
-    [.from, .to, .kind], needs: [.federation],
-    meaning: "The part of federation.lagBy after a fault's last change has arrived everywhere.")
+  public static let lagWait: Metric = Metric(
+    .scalar, "federation.lagWait", "lag, by wait", .duration, .lower,
+    [.cluster, .from, .to, .kind], needs: [.federation],
+    meaning: "The sum of federation.lag over all copies, by what each waited for. `kind` is as in "
+      + "federation.lagShare or queue.wait, or is partition, noQuorum or election. `cluster` is "
+      + "the one that was waited for.")
+  public static let longestLagWait: Metric = Metric(
+    .scalar, "federation.longestLagWait", "longest lag, by wait", .duration, .lower,
+    [.cluster, .operation, .from, .to, .kind], needs: [.federation], aggregation: .maximum,
+    meaning: "The waits of the slowest copy between two regions, labeled as in "
+      + "federation.lagWait. The slowest copy of federation.lagWithOutage has the `operation` "
+      + "withOutage.")
   public static let kindDowntime: Metric = Metric(
     .scalar, "client.worstDowntime", "downtime of the worst kind", .duration, .lower,
     [.cluster, .region, .operation], needs: [.load], aggregation: .maximum,

@@ -22,8 +22,10 @@ public struct RegionalFault: Hashable, Sendable {
 
 /// Something that the federation reports to the observers. Regions are indexes into the plan's.
 public enum FederationObservation: Sendable {
+  /// A copy has arrived. For the first `atHub` of its lag, the hub had not written its Work.
   case replicated(
-    from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink)
+    from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink,
+    atHub: SimDuration)
   /// A cluster serves a change, or still lacks it when the run ends. `storedAt` is the revision of
   /// the watch event that brings it there; nil if there is no such event.
   case served(LagSample, dueAt: SimTime, storedAt: Revision?)

@@ -179,6 +179,7 @@ extension FederationState {
     if let service = pods.services[object] {
       recordRollout(.placed, of: service, change.value, in: member, engine)
     }
+    defer { replication.recordWork(on: object, for: member, at: engine.now) }
     guard change.identity != nil else {
       guard exists else { return }
       checker.checkWorkRemoval(change, of: object, from: member, engine)

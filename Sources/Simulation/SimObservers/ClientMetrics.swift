@@ -75,6 +75,7 @@ struct ClientMetrics: Sendable {
   var periods: PeriodLog = PeriodLog()
   var series: StepSeries
   var failures: FailureDiagnosis
+  var slowdowns: Slowdowns = Slowdowns()
   private(set) var measuredFrom: SimTime
   private(set) var loads: IndexedTable<LoadIndex, LoadMeasurements>
   /// The outages by cluster and client region.

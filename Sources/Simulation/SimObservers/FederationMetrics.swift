@@ -1,3 +1,4 @@
+import FedsimFederation
 import FedsimPlans
 import FedsimResults
 import FedsimSimClients
@@ -21,6 +22,7 @@ struct FederationMetrics: Sendable {
   private var periodOfLastChange: Int?
   private(set) var longestLag: LongestDelays
   private(set) var lagCauses: LagSampler?
+  private var lagAccounts: LagAccounts?
   /// The fault to which impact without a fault of its own is attributed; nil before the first.
   private var latestFault: RegionalFault?
   /// The durations of each kind of impact, by the region of the fault that caused it.
@@ -28,12 +30,17 @@ struct FederationMetrics: Sendable {
   /// Whether the run has reached a situation in which each invariant could be violated.
   private var isTested: [Bool] = FederationInvariant.allCases.map { _ in false }
 
-  init(_ plan: Plan) {
+  init(_ context: ClientContext) {
+    let plan = context.engine.plan
     (windows, regionCount) = (Windows(plan, of: .syncLag), plan.regions.count)
     let pairs = Array(repeating: Histogram(), count: regionCount * regionCount)
     lag = Array(repeating: pairs, count: windows.all.count)
     lagByPeriod = Array(repeating: LagByPeriod(), count: plan.federation == nil ? 0 : pairs.count)
     longestLag = LongestDelays(plan)
+    guard let federation = context.federation else { return }
+    let sampler = LagSampler(federation, isDisturbed: !plan.faults.isEmpty || !plan.steps.isEmpty)
+    lagCauses = sampler
+    lagAccounts = LagAccounts(usual: sampler.usualWait, pairCount: pairs.count)
   }
 
   /// The names of the invariants that nothing in the run could have violated.
@@ -43,13 +50,21 @@ struct FederationMetrics: Sendable {
 
   mutating func markTested(invariant number: Int) { isTested[number] = true }
 
-  mutating func consume(_ observation: FederationObservation, _ engine: Engine) {
+  mutating func consume(
+    _ observation: FederationObservation, _ slowdowns: Slowdowns, _ engine: Engine
+  ) {
     switch observation {
-    case .replicated(let from, let to, let duration, let acknowledged, let link):
+    case .replicated(let from, let to, let duration, let acknowledged, let link, let atHub):
       let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
-      periodOfLastChange = lagByPeriod[from * regionCount + to].record(
+      let part = lagByPeriod[from * regionCount + to].record(
         duration, madeAt: acknowledged, downtime: downtime,
         in: engine.disruptions.part(ofRequestFrom: acknowledged), engine.disruptions.periods)
+      periodOfLastChange = part.position.period
+      let copy = LagAccounts.Copy(
+        link: link, pair: from * regionCount + to, lag: duration, atHub: atHub, part: part,
+        hadOutage: downtime > .zero)
+      let slowdown = slowdowns.isEmpty ? nil : largestSlowdown(of: copy, slowdowns, engine)
+      lagAccounts?.record(copy, slowdown: slowdown, at: engine.now)
       for window in 1..<windows.all.count where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
@@ -79,15 +94,31 @@ struct FederationMetrics: Sendable {
     impacts[known ?? impacts.count - 1].times.record(duration.nanoseconds)
   }
 
+  /// Returns the link or disk on the way of `copy` that a fault has slowed down most, if any.
+  @inline(never) private func largestSlowdown(
+    of copy: LagAccounts.Copy, _ slowdowns: Slowdowns, _ engine: Engine
+  ) -> (wait: LagWait, added: SimDuration)? {
+    let start = engine.now - copy.lag
+    var all: [(wait: LagWait, added: SimDuration)] = []
+    for (from, to) in lagCauses?.hops(of: copy.link) ?? [] {
+      let (sender, receiver) = (engine.region(of: from), engine.region(of: to))
+      let links = [sender * regionCount + receiver, receiver * regionCount + sender]
+      all += links.map { (LagWait(.queue(.linkDelay)), slowdowns.delay(ofLink: $0, since: start)) }
+      for cluster in [from, to] {
+        all += engine.groups[cluster].members.map {
+          (LagWait(.queue(.slowDisk), at: cluster), slowdowns.delay(ofDiskAt: $0, since: start))
+        }
+      }
+    }
+    return all.filter { $0.added > .zero }.max { $0.added < $1.added }
+  }
+
   mutating func sampleLag(_ context: ClientContext) {
     guard let federation = context.federation else { return }
-    if lagCauses == nil {
-      let plan = context.engine.plan
-      lagCauses = LagSampler(federation, isDisturbed: !plan.faults.isEmpty || !plan.steps.isEmpty)
-    }
-    lagCauses?.sample(
+    let waits = lagCauses?.sample(
       federation.transport, federation.replication, federation.shared,
       in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)
+    if let waits { lagAccounts?.record(waits, at: context.now) }
   }
 
   /// Records that the last change, which was made at `time`, is still missing when the run ends.
@@ -105,6 +136,7 @@ struct FederationMetrics: Sendable {
   func addMetrics(until end: SimTime, _ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(context.engine.plan, to: &records)
+    lagAccounts?.addMetrics(plan, to: &records)
     outages.addMetrics(until: end, context.engine, to: &records)
     for pair in lagByPeriod.indices {
       let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)

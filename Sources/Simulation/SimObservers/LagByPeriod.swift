@@ -13,11 +13,12 @@ struct LagByPeriod: Sendable {
   /// The period of the latest change that a fault has held up, its lag and its arrival.
   private var backlog: (period: Int, lag: SimDuration, clearedAt: SimTime)?
 
-  /// Records a change of `part` that has waited `downtime` for a cluster, and returns its period.
+  /// Records a change of `part` that has waited `downtime` for a cluster, and returns the part
+  /// of the run to which it belongs.
   mutating func record(
     _ lag: SimDuration, madeAt made: SimTime, downtime: SimDuration, in part: RunPart,
     _ periods: PeriodLog
-  ) -> Int? {
+  ) -> RunPart {
     var part = part
     let isInterrupted =
       if case .during(let own) = part.position { periods.interrupts[own] } else { false }
@@ -36,10 +37,9 @@ struct LagByPeriod: Sendable {
     if downtime > .zero {
       withOutage[part].record(lag.nanoseconds)
       beyondOutage[part].record((lag - downtime).nanoseconds)
-      part.position = .outside
     }
-    lags[part].record(lag.nanoseconds)
-    return period
+    lags[downtime > .zero ? RunPart(part.phase, .outside) : part].record(lag.nanoseconds)
+    return part
   }
 
   /// Returns whether a late change is part of the backlog. In a later period, its lag must fall.

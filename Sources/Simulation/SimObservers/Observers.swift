@@ -58,7 +58,7 @@ public struct Observers: Sendable {
     reads = ReadMetrics(regionCount: plan.regions.count)
     leases = LeaseObserver(context)
     watches = WatchObserver(context)
-    federation = FederationMetrics(plan)
+    federation = FederationMetrics(context)
     if let hub = plan.steps.first(where: { $0.route == .hub })?.group {
       hubRollouts = (
         RolloutObserver(stepNames: plan.steps.map(\.text)), KubernetesRecorder(plan, group: hub)
@@ -187,7 +187,7 @@ public struct Observers: Sendable {
     case .violation(let violation): records.addViolation(violation)
     case .reached(let number): federation.markTested(invariant: number)
     case .custom(let observation as FederationObservation):
-      federation.consume(observation, engine)
+      federation.consume(observation, clients.slowdowns, engine)
       outages?.consume(observation)
       if case .served(let sample, let dueAt, let revision) = observation {
         watches.recordCopy(sample, dueAt: dueAt, storedAt: revision, engine, into: &records)
@@ -228,7 +228,7 @@ public struct Observers: Sendable {
       records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
     case .count(.stepsFailed, let labels, 1...): records.markCutShort(.stepTime, labels, age: .zero)
     case .custom(let observation as FederationObservation):
-      if case .replicated(let from, let to, let age, let made, _) = observation {
+      if case .replicated(let from, let to, let age, let made, _, _) = observation {
         federation.markMissing(
           plan.labels(from: from, to: to), madeAt: made, age: age, in: &records)
         guard age >= OutageMeter.shortestOutage else { return }
@@ -282,6 +282,7 @@ public struct Observers: Sendable {
   /// Samples what waiting clients are waiting for, and at each interval also the queues and the
   /// causes of replication lag.
   mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
+    if hasStateChanged, disruptions.hasOccurred { clients.slowdowns.update(context.engine) }
     hasStateChanged = false
     if !context.engine.isMeasuring { return sampleDiscoveryIfDue(context) }
     clients.sampleDowntime(context, clusters)

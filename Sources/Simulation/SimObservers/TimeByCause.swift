@@ -7,6 +7,8 @@ struct TimeByCause<Cause: Equatable & Sendable>: Sendable {
   /// The cause with the most time, or the earliest of several; nil if there is none.
   var largest: Cause? { parts.max { $0.time < $1.time }?.cause }
 
+  var total: SimDuration { parts.reduce(.zero) { $0 + $1.time } }
+
   subscript(cause: Cause) -> SimDuration { parts.first { $0.cause == cause }?.time ?? .zero }
 
   mutating func add(_ time: SimDuration, to cause: Cause) {
@@ -20,6 +22,16 @@ struct TimeByCause<Cause: Equatable & Sendable>: Sendable {
   mutating func add(_ other: TimeByCause) {
     for (cause, time) in other.parts { add(time, to: cause) }
   }
+
+  /// Gives `time` of the part of `old`, which must have that much, to `new`.
+  mutating func move(_ time: SimDuration, from old: Cause, to new: Cause) {
+    guard time > .zero else { return }
+    precondition(time <= self[old], "a part cannot give more time than it has")
+    add(.zero - time, to: old)
+    add(time, to: new)
+  }
+
+  mutating func removeAll() { parts.removeAll(keepingCapacity: true) }
 
   /// Returns the parts in the same proportions, so that they add up to `total`.
   func scaled(to total: SimDuration) -> TimeByCause {

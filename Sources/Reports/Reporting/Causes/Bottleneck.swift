@@ -71,9 +71,13 @@ extension Outcome {
 
 extension QueueKind {
   /// Returns the cause that the queue stands for. `ends` has up to two regions.
-  func cause(between ends: [String] = [], in outcome: Outcome) -> RootCause {
-    let location =
-      ends.count == 2 ? " from \(ends[0]) to \(ends[1])" : ends.first.map { " in \($0)" } ?? ""
+  func cause(between ends: [String] = [], isBothWays: Bool = false, in outcome: Outcome)
+    -> RootCause
+  {
+    var location = ends.first.map { " in \($0)" } ?? ""
+    if ends.count == 2 {
+      location = isBothWays ? " between \(ends.listed)" : " from \(ends[0]) to \(ends[1])"
+    }
     func named(_ text: String, _ setting: Setting?) -> RootCause {
       RootCause(.queue(self), text, setting, naming: ends)
     }

@@ -14,6 +14,8 @@ package struct Breakdown {
     var overlap: Int64 = 0
     /// Whether the wait lasts as long as the fault, however soon the waits before it end.
     var outlastsTimers: Bool = false
+    /// The same wait before the first fault, if the breakdown explains a slowdown.
+    var before: Int64 = 0
     /// The service whose discovery was stale; nil if the part has another cause.
     var staleService: String?
 
@@ -23,6 +25,7 @@ package struct Breakdown {
     /// The period that has most of it, if the parts of the breakdown are from several.
     var period: FaultPeriod?
     var gain: Int64 { amount &- overlap }
+    var growth: Int64 { max(0, amount &- before) }
 
     init(_ title: String, _ cause: RootCause, _ amount: Int64) {
       (self.title, self.cause, self.amount) = (title, cause, amount)
@@ -53,6 +56,10 @@ package struct Breakdown {
   private(set) var isStillBlocked: Bool = false
   /// Whether the parts are the consecutive stages of a recovery.
   let isRecovery: Bool
+  /// Whether the parts are the waits that the simulator has labeled in the figure itself.
+  var hasOwnWaits: Bool = false
+  /// The total before the first fault; nil unless `compare(withUsual:)` was called.
+  private(set) var usualTotal: Int64?
 
   /// Fails if no part has a positive amount.
   init?(
@@ -117,15 +124,23 @@ package struct Breakdown {
   }
 
   /// Makes the part that has grown most since `usual` the main one, because it explains a slowdown.
-  /// A part that the `median` request does not need belongs to a few slow ones, and is passed over.
-  mutating func blameGrowth(since usual: [Part], median: Int64? = nil) {
-    let growth = parts.map { part in
-      part.amount &- usual.filter { $0.component == part.component }.sum
+  mutating func compare(withUsual usual: [Part]) {
+    usualTotal = usual.sum
+    for index in parts.indices {
+      parts[index].before = usual.filter { $0.component == parts[index].component }.sum
     }
-    let ranked = growth.indices.sorted { growth[$0] > growth[$1] }
-    let rest = total &- parts[ranked[0]].amount
-    let isRare = ranked.count > 1 && rest >= median ?? .max && growth[ranked[1]] > rest / 10
-    main = ranked[isRare ? 1 : 0]
+    main = parts.indices.max { parts[$0].growth < parts[$1].growth } ?? main
+  }
+
+  /// The time that `cause` explains, and the time to explain. That of a slowdown is its growth.
+  var share: (part: Int64, whole: Int64) {
+    let growth = parts.reduce(0) { $0 &+ $1.growth }
+    return hasOwnWaits && growth > 0 ? (parts[main].growth, growth) : (gain, total)
+  }
+
+  /// Whether `cause` alone explains the figure, which needs nine tenths of it.
+  var hasOneCause: Bool {
+    isStillBlocked || parts.count == 1 || share.part >= share.whole / 10 * 9
   }
 
   /// The cause to name. It has no setting if it gains little, or if several waits overlap.

@@ -32,7 +32,7 @@ struct CallCauses {
     let opening = outcome.isDisturbed ? "\(PeriodWords(outcome)[period]), " : ""
     var found = Breakdown(row, "\(opening)the average call\(called)\(place) takes", all)
     guard period != .normal else { return found }
-    found?.blameGrowth(since: usual)
+    found?.compare(withUsual: usual)
     // Failed attempts count in the means of the legs, so that a larger rest proves nothing.
     return found?.cause == rest.cause ? nil : found
   }

@@ -15,6 +15,7 @@ enum CauseKind: Hashable {
   case stage(DowntimeStage)
   case queue(QueueKind)
   case lag(LagCause)
+  case renewal(RenewalObstacle)
   case call(CallFailure)
   case writeLoss(WriteLoss)
   /// A part of a latency, a recovery or a rollout.
@@ -23,7 +24,7 @@ enum CauseKind: Hashable {
   case pod(PodStage)
   case failover(FailoverStage)
   case rollout(RolloutStage)
-  case rangeTime, conflicts, apiServerTrip, lookups
+  case rangeTime, conflicts, apiServerTrip, lookups, networkDelay
   /// Elections that repeat, or that replace a leader which still works.
   case unstableLeader
   /// An error that requests have got.
@@ -42,6 +43,7 @@ enum CauseKind: Hashable {
     case .stage(let kind): kind.rawValue
     case .queue(let kind): kind.rawValue
     case .lag(let kind): kind.rawValue
+    case .renewal(let kind): "renewal.\(kind.rawValue)"
     case .call(let kind): "call.\(kind.rawValue)"
     case .writeLoss(let kind): "writeLoss.\(kind.rawValue)"
     case .latency(let factor): "latency.\(factor)"

@@ -44,7 +44,7 @@ extension LagCause {
     case .debounce: named("the importer waiting for a pause in the changes", nil)
     case .workers: named("the hub's worker pool", .hubWorkers)
     case .batchLimit: named("agents committing one batch of copies at a time", .batchLimit)
-    case .link: outcome.congestedLink ?? named("a congested link", nil)
+    case .link: named("a congested link", nil)
     case .gossip: named("gossip, whose small rounds can miss a cluster until a full exchange", nil)
     case .outage: outcome.interruptionOfReplication
     case .lostCommit:
@@ -94,12 +94,6 @@ extension LagCause {
 }
 
 extension Outcome {
-  /// The queue on a link in which messages have waited longest; nil if there is none.
-  fileprivate var congestedLink: RootCause? {
-    let kinds: [QueueKind] = [.bandwidth, .window, .slowStart, .packetLoss]
-    return Bottleneck(in: self, .wholeRun, waitingAtLeast: 0, where: kinds.contains)?.cause
-  }
-
   /// The outage that keeps changes from being replicated, as a cause.
   fileprivate var interruptionOfReplication: RootCause {
     if faultsInFocus.map(\.kind).distinct == [.partition] { return .partition }

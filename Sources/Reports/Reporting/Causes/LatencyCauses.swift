@@ -56,9 +56,7 @@ struct LatencyCauses {
       return nil
     }
     if phase != .normal, let before = split(operation, .normal) {
-      found.blameGrowth(
-        since: parts(of: before, before.mean),
-        median: figure.statistic == .p50 && !isKubernetes ? figure.value : nil)
+      found.compare(withUsual: parts(of: before, before.mean))
     }
     return found
   }

@@ -4,36 +4,33 @@ import FedsimStatistics
 
 // The breakdown of a federation's replication lag.
 extension MeasuredCauses {
-  /// The `kind` labels of missing copies. A period tells a partition from other outages.
-  private static let lagKinds: [String] =
-    LagCause.allCases.map(\.rawValue) + [Blocker.partition.rawValue]
-
+  /// Returns the waits of the slowest change for a longest lag or a p99, and else those of the
+  /// average change. Results before 0.9 have recorded none.
   func lag(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
-    guard Overload(ofChangesIn: outcome) == nil || outcome.total(.alarms) > 0 else { return nil }
-    let transit = causeOfTransit(in: row, figure)
-    let parts = zip(Self.lagKinds, shares(of: row, figure)).filter { $1 > 0 }.map { name, share in
-      let kind = LagCause(rawValue: name)
-      let cause = kind == .transit ? transit : kind?.cause(in: outcome) ?? .partition
-      return Breakdown.Part(cause.text, cause, share)
+    let waits = LagWaitReader(
+      outcome: outcome, filter: figure.filter,
+      leftOut: row == .lagAmongOthers ? card.struckRegions : [])
+    let phase = row.measured?.period
+    let isAverage = row.measured?.isTail == false
+    let opening = outcome.isDisturbed ? phase.map { PeriodWords(outcome)[$0] + ", " } ?? "" : ""
+    let parts =
+      switch phase {
+      case nil: waits.ofChange(withLag: figure.value ?? 0, in: outcome.runs[figure.worstRun])
+      case let phase? where isAverage: waits.ofAverageChange(in: phase)
+      case let phase?: waits.ofSlowestChange(in: phase)
+      }
+    let target = figure.filter[.to].map { " to \(outcome.withoutProvider($0))" } ?? ""
+    let change = isAverage ? "the average change" : "the slowest change"
+    var found = Breakdown(row, "\(opening)\(change)\(target) takes\(figure.atLeast)", parts)
+    found?.hasOwnWaits = true
+    if phase == .fault || phase == .after {
+      found?.compare(withUsual: waits.ofAverageChange(in: .normal))
     }
-    let words = PeriodWords(outcome)
-    let period = row.measured?.period ?? (words.isOneOfSeveral ? figure.phase ?? .fault : nil)
-    var subject = "replication lag"
-    if outcome.isDisturbed, let period { subject += " " + words[period] }
-    guard var found = Breakdown(row, subject, unit: .partsPerMillion, parts) else {
-      return nil
-    }
-    // Every change spends time in transit, so a large part that only some have explains a peak
-    // better.
-    let rival = found.parts.indices.filter { found.parts[$0].cause != transit }
-      .max { found.parts[$0].amount < found.parts[$1].amount }
-    if !row.isNormal, let rival, found.parts[rival].amount * 4 >= found.total { found.main = rival }
-    // A change that is never copied has the longest lag, however few such changes there are.
+    // A change that is never copied has waited for that reason last.
     if row == .lagLongest, card.isUnended(row),
       let dropped = card[.changesNotCopied].flatMap(uncopiedChanges)
     {
-      let cause = dropped.parts[dropped.main].cause
-      found.main = found.parts.firstIndex { $0.cause == cause } ?? found.main
+      found?.blame(remaining: [dropped.cause])
     }
     return found
   }
@@ -71,75 +68,6 @@ extension MeasuredCauses {
       return part
     }
     return Breakdown(.emptyLookups, "empty lookups", unit: .count, parts)
-  }
-
-  /// Returns the share of each of `lagKinds` in the period and the place of `figure`.
-  private func shares(of row: ScoreRow, _ figure: ScoreFigure) -> [Int64] {
-    let records = row.isNormal ? [] : missingCopies(.lagBy, behind: row, figure)
-    // The usual waits of later changes would outweigh those that a short fault has caused.
-    let later =
-      isOfChangesInFault(row, figure) ? missingCopies(.lagOnceConverged, behind: row, figure) : []
-    let counts = Self.lagKinds.map { cause in
-      func total(of records: [MetricRecord]) -> Int64 {
-        records.filter { $0.labels[.kind] == cause }.reduce(0) { $0 &+ $1.scalar }
-      }
-      return max(0, total(of: records) &- total(of: later))
-    }
-    let total = counts.reduce(0, &+)
-    if total > 0 { return counts.map { partsPerMillion($0, of: total) } }
-    // Results before 0.7 have the shares only for the whole run.
-    let isDivided = outcome.hasData(.lagBy) || outcome.focus != nil
-    guard row.isNormal || !isDivided else { return [] }
-    return Self.lagKinds.map {
-      outcome.total(.lagShare, filter: Labels(.kind, $0), phase: isDivided ? .normal : nil)
-    }
-  }
-
-  /// Returns whether `figure` is the lag of changes that were made during a fault.
-  private func isOfChangesInFault(_ row: ScoreRow, _ figure: ScoreFigure) -> Bool {
-    guard !row.isNormal, row.isLag else { return false }
-    if let period = row.measured?.period { return period == .fault }
-    return outcome.histogram(.syncLag, filter: figure.filter, phase: .fault).max
-      >= outcome.histogram(.syncLag, filter: figure.filter, phase: .after).max
-  }
-
-  private func missingCopies(_ metric: Metric, behind row: ScoreRow, _ figure: ScoreFigure)
-    -> [MetricRecord]
-  {
-    // A change that is made in a fault can go on waiting after it.
-    let scope = CauseScope(
-      phases: row.measured.map { $0.period == .fault ? [.fault, .after] : [$0.period] })
-    let leftOut = row == .lagAmongOthers ? card.struckRegions : []
-    return outcome.runs.flatMap { scope.records(of: metric, in: $0) }.filter { record in
-      let isElsewhere = [LabelName.from, .to].contains { end in
-        guard row.isLag || figure.metric == .watchDelay, let own = record.labels[end] else {
-          return false
-        }
-        return own != figure.filter[end] ?? own
-      }
-      return !isElsewhere && !record.labels.joins(anyOf: leftOut)
-    }
-  }
-
-  /// Returns why changes spend their time on the way. If they take much longer in the fault than
-  /// before it, a link or disk on their way that the fault has slowed down by enough is the reason.
-  private func causeOfTransit(in row: ScoreRow, _ figure: ScoreFigure) -> RootCause {
-    let usual = LagCause.transit.cause(in: outcome)
-    let changes = [false, true].flatMap { card.harmfulChanges(in: .of(.lag, .fault, isTail: $0)) }
-    guard !row.isNormal,
-      let grown = changes.map(\.figure).first(where: { $0.filter.matches(figure.filter) })
-    else { return usual }
-    let least = (grown.value ?? 0) / 20
-    let way = [grown.filter[.from], grown.filter[.to], outcome.system?.center].compactMap(\.self)
-    let link = Bottleneck(
-      in: outcome, CauseScope(phases: [.fault], regions: way), waitingAtLeast: least
-    ) { $0 == .linkDelay }
-    // The queues of a cluster without clients are not sampled, but its fsyncs are.
-    let fsync = way.map { outcome.histogram(.walFsync, filter: Labels(.region, $0)).max }.max() ?? 0
-    if outcome.settings[.faultDiskDelay] != nil, fsync >= link?.meanWait ?? least {
-      return .slowDisk
-    }
-    return link?.cause ?? usual
   }
 }
 

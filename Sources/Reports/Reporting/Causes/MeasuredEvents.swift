@@ -155,14 +155,6 @@ struct MeasuredEvents {
     guard outcome.isDisturbed, let figure = card.stated(row), let time = figure.value else {
       return nil
     }
-    if row.isLag {
-      guard let overload = Overload(ofChangesIn: outcome) else { return nil }
-      // An outage that the overload has only followed can be the longer wait.
-      let limits = LagCause.allCases.filter(\.limitsThroughput).reduce(0) {
-        $0 &+ outcome.total(.lagShare, filter: Labels(.kind, $1.rawValue))
-      }
-      return !row.isNormal && limits > outcome.total(.lagShare) / 2 ? overload.cause : nil
-    }
     // Flow control keeps most of a watch's backlog at the member, so the link's queue stays short.
     if row == .watchLongest || row.measured?.quantity == .watch && !row.isNormal {
       let scope = CauseScope(phases: [.fault])

@@ -80,7 +80,7 @@ extension Outcome {
 }
 
 extension RenewalObstacle {
-  fileprivate func text(in outcome: Outcome) -> String {
+  func text(in outcome: Outcome) -> String {
     switch self {
     case .noConnection: "holders that cannot connect to a member within the TTL"
     case .clientBackoff: "gRPC's backoff before their holders connect again"

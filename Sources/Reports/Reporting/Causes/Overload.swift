@@ -29,11 +29,14 @@ package struct Overload {
     {
       return nil
     }
-    let queue = QueueKind(rawValue: kind).map { queue in
-      Bottleneck(in: outcome, .wholeRun, waitingAtLeast: 0, lasting: 0) { $0 == queue }?.cause
-        ?? queue.cause(in: outcome)
-    }
-    guard let cause = queue ?? LagCause(rawValue: kind)?.cause(in: outcome) else { return nil }
+    let named = QueueKind(rawValue: kind)
+    let queues: [QueueKind] =
+      kind == LagCause.link.rawValue
+      ? [.bandwidth, .window, .slowStart, .packetLoss] : [named].compactMap(\.self)
+    let longest = Bottleneck(
+      in: outcome, .wholeRun, waitingAtLeast: 0, lasting: 0, where: queues.contains)
+    let general = named?.cause(in: outcome) ?? LagCause(rawValue: kind)?.cause(in: outcome)
+    guard let cause = longest?.cause ?? general else { return nil }
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
     let subject =
       !ofRequests

@@ -2,7 +2,7 @@ import FedsimResults
 import FedsimScorecards
 
 /// The end of a sentence that gives the cause of its figure.
-package struct Reason: Equatable {
+package struct Reason {
   /// What two reasons have in common if one only repeats the other.
   enum Identity: Hashable {
     case cause(RootCause.Identity)
@@ -16,6 +16,8 @@ package struct Reason: Equatable {
   let detailed: String
   /// The cause; nil if it is not that of a breakdown.
   package private(set) var cause: RootCause?
+  /// The waits of the figure, if the cause is only the largest of them. A list says more.
+  private(set) var waits: Breakdown?
   /// "mainly " or "partly " if that cause does not explain all of the figure.
   private var degree: String = ""
 
@@ -27,6 +29,11 @@ package struct Reason: Equatable {
   init(_ cause: RootCause, in outcome: Outcome, degree: String = "", part: String? = nil) {
     self.cause = cause
     self.degree = degree
+    guard cause.kind != .unexplainedTime else {
+      brief = "which is \(degree)not explained"
+      detailed = brief
+      return
+    }
     brief = degree + (cause.brief.map { "because of \($0)" } ?? cause.explanation)
     detailed = degree + cause.explanation + cause.remarks(in: outcome, after: part)
   }
@@ -35,13 +42,14 @@ package struct Reason: Equatable {
 
   /// Returns the detailed words, without repeating those of the sentence before.
   func detailed(after previous: Reason?) -> String {
-    cause != nil && cause == previous?.cause ? "\(degree)for the same reason" : detailed
+    let repeats = cause != nil && cause == previous?.cause && previous?.waits == nil
+    return repeats && cause?.kind != .unexplainedTime ? "\(degree)for the same reason" : detailed
   }
 
   /// Creates the reason that names the main part of `breakdown`.
   init(_ breakdown: Breakdown, in outcome: Outcome) {
-    let (cause, gain, total) = (breakdown.cause, breakdown.gain, breakdown.total)
-    guard !breakdown.isStillBlocked, breakdown.parts.count > 1, gain < total / 10 * 9 else {
+    let (cause, gain, share) = (breakdown.cause, breakdown.gain, breakdown.share)
+    guard !breakdown.hasOneCause else {
       self.init(cause, in: outcome)
       return
     }
@@ -50,8 +58,9 @@ package struct Reason: Equatable {
       breakdown.unit == .nanoseconds && breakdown.row.baseline == nil && !breakdown.row.isNormal
     let time = Quantity.duration.plainText(gain)
     self.init(
-      cause, in: outcome, degree: gain >= total / 2 ? "mainly " : "partly ",
+      cause, in: outcome, degree: share.part >= share.whole / 2 ? "mainly " : "partly ",
       part: breakdown.hasLead ? "\(time) beyond the other waits" : isOutage ? "\(time) of it" : nil)
+    if breakdown.hasOwnWaits { waits = breakdown }
   }
 }
 

@@ -59,6 +59,9 @@ package struct RootCause: Equatable, Sendable {
   static let slowDisk: RootCause = RootCause(
     .blocker(.slowDisk), "the slowed-down disk", .faultDiskDelay)
   static let partition: RootCause = RootCause(.blocker(.partition), "the partition", .faultLength)
+  static let range: RootCause = RootCause(
+    .rangeTime, "the CPU time for the keys that a range counts and returns", nil)
+  static let unexplained: RootCause = RootCause(.unexplainedTime, "time that is not explained", nil)
   static let deadEndpoints: RootCause = RootCause(
     .stage(.deadEndpoints), "dead endpoints that the clients still use", nil)
   static let unreachableQuorum: RootCause = RootCause(

@@ -176,3 +176,9 @@ extension RootCause {
   static let retransmission: RootCause = RootCause(
     .blocker(.reconnecting), "messages that TCP holds until it retransmits after the fault", nil)
 }
+
+extension StageCauses {
+  init(in outcome: Outcome) {
+    self.init(facts: ClientExperience(outcome: outcome), scope: .wholeRun, length: 0)
+  }
+}

@@ -73,6 +73,7 @@ struct VerdictLine {
 
   var text: String { texts[form.rawValue] }
   var brief: String { texts[Form.withCause.rawValue] }
+  var bare: String { texts[Form.bare.rawValue] }
 
   fileprivate func wordCount(as form: Form?) -> Int {
     form.map { texts[$0.rawValue].split(separator: " ").count } ?? 0
@@ -108,8 +109,10 @@ struct Conclusion {
   var blocks: [ReportBlock] { [.emphasized(lead)] + details }
 
   /// Returns the blocks for a first screen. The verdict of a comparison is one argument, so it is
-  /// one paragraph with its conclusion in bold, unless it is too long to read that way.
-  func briefBlocks(in frame: ReportFrame) -> [ReportBlock] {
+  /// one paragraph with its conclusion in bold, unless it is too long to read that way. A list of
+  /// `waits` takes the place of the first finding's cause.
+  func briefBlocks(in frame: ReportFrame, waits: [ReportBlock]) -> [ReportBlock] {
+    guard waits.isEmpty else { return [.emphasized(findings[0].bare)] + waits + details }
     let words = findings.reduce(0) { $0 + $1.wordCount(as: $1.form) }
     guard alerts.isEmpty, let conclusion = findings.first?.conclusion, !conclusion.isEmpty,
       words <= Self.maxWordsOfParagraph

@@ -49,7 +49,7 @@ package struct FirstScreen {
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
     let rows = Array(table.rows.prefix(max(8, table.essentialCount)))
-    return ReportBlock.paragraphs([stages, call]) + write
+    return waits(hasTitle: true) + ReportBlock.paragraphs([stages, call]) + write
       + table.blocks(of: rows, expectations: expectations)
   }
 
@@ -90,13 +90,24 @@ package struct FirstScreen {
     return []
   }
 
-  /// The stages of a single scenario's recovery, or of an outage without a dominant cause.
+  /// The stages of a single scenario's outage of users, if it has no dominant cause.
   var stages: String {
     let all = report.isComparison ? [] : summary.causes[0].allBreakdowns.filter(\.hasSeveralParts)
     return all.first {
-      $0.isRecovery
-        || $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
+      $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
     }?.summary ?? ""
+  }
+
+  /// Whether the verdict begins with a figure that no single wait explains.
+  var leadsWithWaits: Bool {
+    !report.isComparison && verdict.alerts.isEmpty && verdict.findings[0].reason?.waits != nil
+  }
+
+  /// Returns the waits of the first such figure in a single scenario's verdict; empty if none is.
+  func waits(hasTitle: Bool) -> [ReportBlock] {
+    guard !report.isComparison, let found = verdict.findings.compactMap(\.reason?.waits).first
+    else { return [] }
+    return WaitList(found, in: summary.outcomes[0]).blocks(in: frame, hasTitle: hasTitle)
   }
 
   /// The parts of a single scenario's slow call; empty if the verdict gives its only part.

@@ -28,6 +28,8 @@ struct ScreenLayout {
   private let discovery: [ReportBlock]
   private let call: String
   private let stages: String
+  /// The waits of the verdict's first figure, or else those of a later one.
+  private let waits: [ReportBlock]
   private let expectations: [ExpectationTable.Row]
   private let warnings: [String]
   private let notes: [String]
@@ -48,6 +50,7 @@ struct ScreenLayout {
     charts = (0...2).map { screen.story?.lines(ofFirst: $0, above: stalePanels, in: frame) ?? [] }
     (write, discovery) = (screen.write, screen.services.excerpt)
     (call, stages, expectations) = (screen.call, screen.stages, screen.expectations)
+    waits = screen.waits(hasTitle: !screen.leadsWithWaits)
     warnings = summary.warnings
     notes = warnings + summary.assumptions
     (failures, ending) = (screen.failureLines, screen.report.ending(summary, frame))
@@ -170,7 +173,8 @@ struct ScreenLayout {
     let lastLines = ReportBlock.lines(screen.lastLines(isShortened: isShortened))
     var all: [ReportBlock] = [.paragraph(question ?? "")] + steps + pictures(of: parts)
     all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failures)])]
-    return all + [.group(verdict.briefBlocks(in: frame) + [lastLines] + ending)]
+    let sentences = verdict.briefBlocks(in: frame, waits: screen.leadsWithWaits ? waits : [])
+    return all + [.group(sentences + [lastLines] + ending)]
   }
 
   /// Returns the pictures of normal operation and of the worst harm, with their sentences.
@@ -184,6 +188,7 @@ struct ScreenLayout {
     let faults = parts.contains(.faults) && !drawsFaults ? summary.headline.faults : []
     let events =
       faults.map { $0.capitalizedFirst + "." } + (parts.contains(.stages) ? [stages] : [])
+    let laterWaits = parts.contains(.stages) && !screen.leadsWithWaits ? waits : []
     let usual: [ReportBlock] = [
       .group([
         .lines(parts.contains(.latency) ? strips : []),
@@ -192,7 +197,7 @@ struct ScreenLayout {
       .group(parts.contains(.write) ? write : []),
     ]
     let harm: [ReportBlock] = [
-      .group([.lines(chart)] + ReportBlock.paragraphs(events)),
+      .group([.lines(chart)] + ReportBlock.paragraphs(events) + laterWaits),
       .group(chart.isEmpty ? discovery : []),
     ]
     return screen.story?.topic.isOutage == false ? harm + usual : usual + harm

@@ -1,3 +1,4 @@
+import FedsimResults
 import FedsimSimKernel
 
 /// The delays that packets suffer on each link in addition to distance. Only observers read it.
@@ -6,6 +7,15 @@ public struct Congestion: Sendable {
     case bandwidth, window, loss
     /// The congestion window has not yet grown to the link's TCP window.
     case slowStart
+
+    public var queue: QueueKind {
+      switch self {
+      case .bandwidth: .bandwidth
+      case .window: .window
+      case .loss: .packetLoss
+      case .slowStart: .slowStart
+      }
+    }
   }
 
   /// By link and cause, the time until which the most delayed packet is held up.

@@ -13,6 +13,15 @@ struct LagDiagnosis: Sendable {
   /// Whether a mirror can pass over a change, and so never copy it.
   var mayDropChanges: Bool { !setup.keepsOrder && setup.strategy.mirrorsPeers }
 
+  /// What a copy waits for if nothing holds it up.
+  var usualCause: LagCause {
+    switch setup.strategy.carrier {
+    case .gossip: .gossip
+    case .list: .listInterval
+    case .watch, .push: .transit
+    }
+  }
+
   /// Returns whether the mirror of `link` will never copy the missing change at `revision`.
   func hasDropped(_ revision: Revision, on link: FederationLink, _ transport: FederationTransport)
     -> Bool
@@ -40,7 +49,7 @@ struct LagDiagnosis: Sendable {
   }
 
   /// Returns the pairs of clusters between which the copies on `link` travel.
-  private func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
+  func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
     let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
     return [(link.origin, relay), (relay, link.importer)].filter { $0.0 != $0.1 }
   }
@@ -84,9 +93,11 @@ struct LagDiagnosis: Sendable {
     return paths.compactMap(\.self).contains(where: engine.network.isCut)
   }
 
-  /// Returns what currently delays the copies on `link`.
+  /// Returns what currently delays the copies on `link`. With `hasWork`, it considers only those
+  /// whose Work the hub has written.
   func lagCause(
-    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+    on link: FederationLink, hasWork: Bool = false, _ transport: FederationTransport,
+    _ engine: Engine
   ) -> LagCause {
     if isInterrupted(link, transport, engine) {
       let isRestarting = !transport.hubLeases[link.importer].isLeading
@@ -107,7 +118,9 @@ struct LagDiagnosis: Sendable {
     {
       return cause
     }
-    if link.origin == setup.authority, let cause = hubLagCause(transport, engine) {
+    // A hub that pushes also makes the calls that follow a Work.
+    let needsHub = link.origin == setup.authority && (!hasWork || setup.strategy.carrier == .push)
+    if needsHub, let cause = hubLagCause(transport, engine) {
       if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
       if cause == .workers, awaitsLostCall(on: link, transport, engine) { return .lostCall }
       // Further workers would wait for the same lost packets.
@@ -122,12 +135,7 @@ struct LagDiagnosis: Sendable {
       if awaitsLostCall(on: link, transport, engine) { return .lostCall }
       if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
     }
-    if setup.placement?.rollout != nil { return .rollout }
-    return switch setup.strategy.carrier {
-    case .gossip: .gossip
-    case .list: .listInterval
-    case .watch, .push: .transit
-    }
+    return setup.placement?.rollout != nil && !hasWork ? .rollout : usualCause
   }
 
   /// Returns whether the hub waits for a call that a cut has destroyed. One that still waits in its

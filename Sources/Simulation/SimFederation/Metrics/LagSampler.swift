@@ -16,11 +16,9 @@ public struct LagSampler: Sendable {
     let cause: LagCause
     /// Whether a partition interrupts the way between clusters that are all up.
     let isPartition: Bool
-    /// Whether the changes that the last fault has held up had all arrived before.
-    let isAfterConvergence: Bool
   }
 
-  private let diagnosis: LagDiagnosis
+  let diagnosis: LagDiagnosis
   /// Every pair of clusters between which copies are replicated.
   private let links: [FederationLink]
   /// The number of samples to skip before the next one. Large federations are sampled less often.
@@ -49,14 +47,15 @@ public struct LagSampler: Sendable {
     }
   }
 
-  /// Attributes every copy that is missing now to the cause of its delay.
-  public mutating func sample(
+  /// Attributes every copy that is missing now to the cause of its delay. Returns those causes, or
+  /// nil if this sample is skipped.
+  package mutating func sample(
     _ transport: FederationTransport, _ replication: ReplicationMonitor, _ shared: SharedObjects?,
     in part: RunPart, _ engine: Engine
-  ) {
+  ) -> LagWaits? {
     let ledger = replication.ledger
     samplesToSkip -= 1
-    guard samplesToSkip < 0 else { return }
+    guard samplesToSkip < 0 else { return nil }
     samplesToSkip = links.count / 2_000
     let undelivered = ledger.rememberedCount
     var missing: [LagCause: Int64] = [:]
@@ -70,14 +69,17 @@ public struct LagSampler: Sendable {
           FederationLink(origin: from, importer: to ?? from), transport, engine)
       let backlog = Backlog(
         from: engine.region(of: from), to: to.map { engine.region(of: $0) }, cause: cause,
-        isPartition: isPartition,
-        isAfterConvergence: part.phase == .after && replication.hasConverged)
+        isPartition: isPartition)
       backlogs?[part][backlog, default: 0] += Int64(count)
     }
     var copies = 0
     // The longest backlog of any cluster that is up and reachable.
     var longestReachable = 0
     let skipped = skippedVersions(transport, ledger)
+    var waits = LagWaits()
+    if let hub = diagnosis.setup.authority, undelivered > 0 {
+      waits.atHub = diagnosis.wait(in: hub, transport, engine)
+    }
     for link in undelivered > 0 ? links : [] {
       let count = ledger.unseenCount(
         from: ReplicaID(link.origin), at: ReplicaID(link.importer))
@@ -88,6 +90,11 @@ public struct LagSampler: Sendable {
       let deferred = shared?.deferredCount(from: link.origin, in: link.importer) ?? 0
       add(deferred, .clockAhead, from: link.origin, to: link.importer)
       add(count - lost - deferred, cause, from: link.origin, to: link.importer)
+      var own: LagCause = lost > 0 ? .skipped : deferred > 0 ? .clockAhead : cause
+      if link.origin == diagnosis.setup.authority, waits.atHub?.kind != .lag(.transit) {
+        own = diagnosis.lagCause(on: link, hasWork: true, transport, engine)
+      }
+      waits.onLinks.append((link, diagnosis.wait(for: own, on: link, transport, engine)))
       copies += count
       if !cause.isOutage { longestReachable = max(longestReachable, count) }
     }
@@ -100,19 +107,28 @@ public struct LagSampler: Sendable {
     }
     let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
     for (cause, count) in ranked { waiting[cause, default: 0] += count }
+    let hasOutage = ranked.contains { $0.key.isOutage }
+    let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
+    let made = Int64(ledger.committedCount)
+    sampleOverload(
+      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(backlog)),
+      causes: ranked.map(\.key), transport, engine)
+    return waits
+  }
+
+  /// Passes `totals` to the overload meter. `causes` has the most frequent cause first.
+  private mutating func sampleOverload(
+    _ totals: OverloadMeter.Totals, causes: [LagCause], _ transport: FederationTransport,
+    _ engine: Engine
+  ) {
     // The backlog of a lost cluster is not an overload. Neither are workers that wait for it, which
     // they do until their calls time out.
-    let cause = ranked.first { !$0.key.isOutage }?.key
+    let (cause, hasOutage) = (causes.first { !$0.isOutage }, causes.contains(where: \.isOutage))
     areWorkersHeldByOutage =
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
-    let hasOutage = ranked.contains { $0.key.isOutage }
-    let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
     let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
-    let made = Int64(ledger.committedCount)
-    overload.sample(
-      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(backlog)),
-      bottleneck: isLimit && hasOutage == hadOutage ? cause?.rawValue : nil)
+    overload.sample(totals, bottleneck: isLimit && hasOutage == hadOutage ? cause?.rawValue : nil)
     hadOutage = hasOutage
   }
 
@@ -150,11 +166,9 @@ public struct LagSampler: Sendable {
         let place = plan.labels(from: backlog.from, to: backlog.to)
         let labels = place.with(kind: backlog.cause.rawValue)
         let exact = backlog.isPartition ? place.with(kind: Blocker.partition.rawValue) : labels
-        for metric in backlog.isAfterConvergence ? [Metric.lagBy, .lagOnceConverged] : [.lagBy] {
-          records.count(metric, labels, count)
-          records.count(metric, labels, count, phase: part.phase)
-          records.count(metric, exact, count, at: part.position)
-        }
+        records.count(.lagBy, labels, count)
+        records.count(.lagBy, labels, count, phase: part.phase)
+        records.count(.lagBy, exact, count, at: part.position)
       }
     }
   }

@@ -8,6 +8,11 @@ import FedsimSimKernel
 
 /// Keeps the staleness ledger up to date, and measures replication lag, relists and convergence.
 public struct ReplicationMonitor: Sendable {
+  private struct Copy: Hashable, Sendable {
+    let object: KeyID
+    let cluster: ReplicaID
+  }
+
   /// The federation has not converged while changes arrive with more than this lag.
   static let convergedLag = SimDuration.seconds(2)
 
@@ -28,6 +33,8 @@ public struct ReplicationMonitor: Sendable {
   /// Whether a load watches objects, and so needs to know when its cluster serves each change.
   private let hasWatchers: Bool
   private var sliceChanges: Int64 = 0
+  /// When the hub wrote the Works of each copy that is missing, ascending. Never iterated.
+  private var workTimes: [Copy: [SimTime]] = [:]
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
@@ -54,9 +61,6 @@ public struct ReplicationMonitor: Sendable {
   public mutating func recordRecovery(at now: SimTime) {
     lastRecovery = (ledger.markConvergence(at: now), now)
   }
-
-  /// Whether a fault has ended, and every change that was made before that is everywhere.
-  public var hasConverged: Bool { lastRecovery.flatMap { ledger.convergence(of: $0.mark) } != nil }
 
   /// Counts a relist on `link`, unless one is already in progress.
   mutating func beginRelist(on link: FederationLink) {
@@ -185,11 +189,40 @@ public struct ReplicationMonitor: Sendable {
     }
   }
 
+  /// Records that the hub has written or deleted the Work of `object` for `member`. The versions
+  /// that the member lacks no longer wait at the hub.
+  mutating func recordWork(on object: KeyID, for member: ClusterID, at now: SimTime) {
+    let replica = ReplicaID(member)
+    guard ledger.oldestMissingVersion(of: object, at: replica) != nil else { return }
+    workTimes[Copy(object: object, cluster: replica), default: []].append(now)
+  }
+
+  /// Forgets the Works that no missing version of the copy in `sample` needs.
+  private mutating func forgetWorks(deliveredBy sample: LagSample) {
+    let copy = Copy(object: sample.key, cluster: sample.replica)
+    if let missing = ledger.oldestMissingVersion(of: sample.key, at: sample.replica) {
+      workTimes[copy]?.removeAll { $0 < missing.acknowledgedAt }
+    } else {
+      workTimes[copy] = nil
+    }
+  }
+
+  /// Returns when the change of `sample`, which arrives at `end`, left the hub's controllers. That
+  /// is its start if it needs no Work.
+  private func departure(of sample: LagSample, arrivingAt end: SimTime) -> SimTime {
+    let start = end - sample.lag
+    guard setup.authority.map(ReplicaID.init) == sample.source else { return start }
+    let times = workTimes[Copy(object: sample.key, cluster: sample.replica)] ?? []
+    let first = times.partitionIndex { $0 >= start }
+    return first < times.count ? times[first] : end
+  }
+
   /// Stops expecting `cluster` to have the versions of `object`.
   mutating func stopExpectingCopy(
     _ object: KeyID, in cluster: ClusterID, _ engine: Engine
   ) {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
+    workTimes[Copy(object: object, cluster: ReplicaID(cluster))] = nil
   }
 
   /// Stops expecting `cluster` to have an object of the hub, unless a Work assigns it there.
@@ -220,6 +253,7 @@ public struct ReplicationMonitor: Sendable {
         sample, storedAt: sample.key == change?.key ? change?.revision : nil, at: engine.now, engine
       )
     }
+    if !workTimes.isEmpty { for sample in samples { forgetWorks(deliveredBy: sample) } }
     samples.empty()
   }
 
@@ -234,7 +268,8 @@ public struct ReplicationMonitor: Sendable {
     let (from, to) = (engine.region(of: link.origin), engine.region(of: link.importer))
     engine.record(
       .replicated(
-        from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt, link: link))
+        from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt, link: link,
+        atHub: sample.lag - (time - departure(of: sample, arrivingAt: time))))
     if hasWatchers { engine.record(.served(sample, dueAt: time - sample.lag, storedAt: revision)) }
     guard slices.contains(sample.key) else { return }
     let labels = Labels([.init(.to, engine.plan.regions[to].name)])

@@ -193,15 +193,13 @@ struct QueueMonitor: Sendable {
   private static func linkQueueWaits(_ engine: Engine) -> [QueueWait] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
-    let kinds: [(Congestion.DelayCause, QueueKind)] = [
-      (.bandwidth, .bandwidth), (.window, .window), (.slowStart, .slowStart), (.loss, .packetLoss),
-    ]
     var queues: [QueueWait] = []
     for link in 0..<count * count {
-      for (cause, kind) in kinds {
+      for cause in Congestion.DelayCause.allCases {
         let wait = engine.network.congestion.backlog(by: cause, on: link, at: now)
         guard wait >= .milliseconds(1) else { continue }
-        queues.append((QueueLocation(kind: kind, from: link / count, to: link % count), wait))
+        let location = QueueLocation(kind: cause.queue, from: link / count, to: link % count)
+        queues.append((location, wait))
       }
     }
     return queues

@@ -1,0 +1,42 @@
+import FedsimResults
+import FedsimText
+
+extension WaitKind {
+  /// Returns the words and the key of this wait. `ends` has its region, or the two of its link.
+  func cause(between ends: [String], in outcome: Outcome) -> RootCause {
+    let place = ends.isEmpty ? "" : ends.count == 1 ? " in \(ends[0])" : " between \(ends.listed)"
+    return switch self {
+    // `LatencyCauses` words these, with the members on the request's way.
+    case .part, .unexplained: .unexplained
+    case .stage(let stage): StageCauses(in: outcome).cause(of: stage, [])
+    case .queue(let queue): queue.cause(between: ends, isBothWays: true, in: outcome)
+    case .renewal(let obstacle): RootCause(.renewal(obstacle), obstacle.text(in: outcome), nil)
+    case .lag(let cause): cause.cause(in: outcome)
+    case .partition: .partition
+    case .networkDelay: RootCause(.networkDelay, "network delays\(place)", .jitter)
+    case .heldByTCP: .retransmission
+    case .noConnection:
+      RootCause(.stage(.unreachable), "clients without a connection to a member", nil)
+    case .fsync: RootCause(.latency(.leaderDisk), "slow WAL fsyncs\(place)", .disk)
+    case .range: .range
+    case .manyKeys:
+      RootCause(.queue(.apply), "the apply loop\(place), which a change of many keys blocks", nil)
+    case .conflicts: RootCause(.conflicts, "attempts that are repeated after a conflict", nil)
+    }
+  }
+
+  /// The position in an outage: 0 for the fault itself, and higher for the steps of its recovery.
+  var order: Int {
+    switch self {
+    case .partition, .lag(.outage), .lag(.quota), .stage(.noQuorum): 0
+    case .stage(.election), .stage(.unreachable), .stage(.memberCutOff), .stage(.pinnedMember): 1
+    case .stage(.clientPause), .stage(.slowRequests), .lag(.transit): 5
+    case .stage(.catchUp), .stage(.lostRequest), .lag(.relist), .lag(.listInterval): 4
+    case .lag(let cause): cause.limitsThroughput ? 4 : 2
+    case .stage(.reconnecting): 2
+    case .stage(.unknownLeader), .stage(.clientRetransmission), .stage(.clientBackoff): 3
+    case .stage: 1
+    default: 4
+    }
+  }
+}

@@ -1,0 +1,75 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+/// The waits of one figure as a short list with bars. The rounded rows add up to the figure.
+struct WaitList {
+  private struct Row {
+    let words: String
+    let time: Int64
+    let before: Int64
+  }
+
+  private static let maxRows: Int = 4
+  private static let barWidth: Int = 10
+
+  private let breakdown: Breakdown
+  private let rows: [Row]
+
+  init(_ breakdown: Breakdown, in outcome: Outcome) {
+    self.breakdown = breakdown
+    let parts = breakdown.parts
+    let ranked = parts.indices.sorted { (parts[$1].growth, $0) < (parts[$0].growth, $1) }
+    // A wait that is too short for a visible bar is left to the row "other".
+    let visible = ranked.filter { parts[$0].amount >= breakdown.total / 100 }
+    var rows = visible.prefix(Self.maxRows).sorted().map { index in
+      let (part, isMain) = (parts[index], index == breakdown.main)
+      let cause = isMain ? breakdown.cause : part.cause
+      let words = cause == .unexplained ? "not explained" : cause.textWithSetting(in: outcome)
+      return Row(words: words, time: part.amount, before: part.before)
+    }
+    let time = rows.reduce(breakdown.total) { $0 &- $1.time }
+    let before = rows.reduce(breakdown.usualTotal ?? 0) { $0 &- $1.before }
+    rows.append(Row(words: "other", time: time, before: max(0, before)))
+    self.rows = rows
+  }
+
+  /// Returns the list. Beneath a sentence that has the total, it needs no title.
+  func blocks(in frame: ReportFrame, hasTitle: Bool) -> [ReportBlock] {
+    let isCompared = breakdown.usualTotal != nil
+    let times = Self.texts(rows.map(\.time), in: frame)
+    let before = Self.texts(rows.map(\.before), in: frame)
+    let shown = rows.indices.filter { times[$0] != "-" || isCompared && before[$0] != "-" }
+    let usual = breakdown.usualTotal.map { ", and before \(PlainNumber.duration($0))" } ?? ""
+    let isFigure = breakdown.total == breakdown.figure?.value && !isCompared
+    let title: [ReportBlock] =
+      hasTitle || !isFigure ? [.paragraph("\(breakdown.title)\(usual):")] : []
+    guard frame.draws else {
+      let items = shown.map { index in
+        let earlier = isCompared && before[index] != "-" ? " (before \(before[index]))" : ""
+        return "\(times[index])\(earlier): \(rows[index].words)"
+      }
+      return title + [.list(items)]
+    }
+    let longest = Double(max(1, rows.map(\.time).max() ?? 1))
+    let lines = shown.flatMap { index -> [Line] in
+      let earlier = isCompared ? before[index].paddedLeft(to: before.width) + " → " : ""
+      let figures = "  \(earlier)\(times[index].paddedLeft(to: times.width))  "
+      let bar = frame.charset.horizontalBar(Double(rows[index].time) / longest, of: Self.barWidth)
+      let gap = String(repeating: " ", count: Self.barWidth + 2 - bar.count)
+      let indent = figures.columns + Self.barWidth + 2
+      let words = rows[index].words.wrapped(to: frame.width - indent)
+      return [Line([Span(figures), Span(bar, .harm), Span(gap + (words.first ?? ""))])]
+        + words.dropFirst().map { Line(String(repeating: " ", count: indent) + $0) }
+    }
+    return title + [.lines(lines)]
+  }
+
+  /// Returns `times` in one unit with one decimal, or "-" for those that round to zero.
+  private static func texts(_ times: [Int64], in frame: ReportFrame) -> [String] {
+    let scale = frame.displayUnit(.duration, for: [times.reduce(0, &+)])
+    return SumPreservingRounding.rounded(times, unit: max(1, scale.size / 10)).map { tenths in
+      tenths == 0 ? "-" : "\(NumberText.fixed(tenths, per: 10, decimals: 1)) \(scale.name)"
+    }
+  }
+}

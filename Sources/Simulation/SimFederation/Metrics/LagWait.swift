@@ -1,0 +1,85 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftHost
+import FedsimResults
+import FedsimSimEngine
+import FedsimSimKernel
+
+/// What a copy waits for, and the cluster that it waits for if the kind does not say.
+package struct LagWait: Equatable, Sendable {
+  package let kind: WaitKind
+  package let cluster: ClusterID?
+
+  package init(_ kind: WaitKind, at cluster: ClusterID? = nil) {
+    (self.kind, self.cluster) = (kind, cluster)
+  }
+}
+
+/// What the missing copies wait for at one moment.
+package struct LagWaits: Sendable {
+  /// The wait of the changes that have no Work yet; nil if no change is missing, or there is no hub.
+  package var atHub: LagWait?
+  /// The wait of the other changes, on each link that lacks any.
+  package var onLinks: [(link: FederationLink, wait: LagWait)] = []
+}
+
+extension LagDiagnosis {
+  /// Returns what the changes wait for that have no Work in `hub` yet.
+  func wait(in hub: ClusterID, _ transport: FederationTransport, _ engine: Engine) -> LagWait {
+    if let outage = outage(of: [hub], engine) { return outage }
+    if !transport.isLeading(hub, engine) { return LagWait(.lag(.outage), at: hub) }
+    if engine.groups[hub].isOutOfSpace { return LagWait(.lag(.quota)) }
+    if transport.silentUntil[hub] == .distantFuture { return LagWait(.lag(.silentMember)) }
+    if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
+    let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
+    let cause = hubLagCause(transport, engine) ?? usual
+    return cause == .slowDisk ? LagWait(.queue(.slowDisk), at: hub) : LagWait(.lag(cause))
+  }
+
+  /// Returns `cause`, which delays the copies on `link`, with its place.
+  func wait(
+    for cause: LagCause, on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagWait {
+    switch cause {
+    case .outage:
+      let clusters = hops(of: link).flatMap { [$0, $1] }
+      if let outage = outage(of: clusters, engine) { return outage }
+      if isPartitioned(link, transport, engine) { return LagWait(.partition) }
+      return LagWait(.lag(.outage), at: clusters.first { !transport.isLeading($0, engine) })
+    case .slowDisk: return LagWait(.queue(.slowDisk), at: setup.center)
+    case .link: return LagWait(longestQueue(on: link, engine).map(WaitKind.queue) ?? .lag(.link))
+    default: return LagWait(.lag(cause))
+    }
+  }
+
+  /// Returns the wait for the first of `clusters` that has no quorum, or else no leader.
+  private func outage(of clusters: [ClusterID], _ engine: Engine) -> LagWait? {
+    let leaderless = clusters.filter { engine.groups[$0].reachableLeader == nil }
+    if let down = leaderless.first(where: { engine.obstacleToElection(in: $0) == .noQuorum }) {
+      return LagWait(.stage(.noQuorum), at: down)
+    }
+    return leaderless.first.map { LagWait(.stage(.election), at: $0) }
+  }
+
+  private func longestQueue(on link: FederationLink, _ engine: Engine) -> QueueKind? {
+    var longest: (kind: QueueKind?, wait: SimDuration) = (nil, .zero)
+    for (from, to) in hops(of: link) {
+      let index = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+      for cause in Congestion.DelayCause.allCases {
+        let wait = engine.network.congestion.backlog(by: cause, on: index, at: engine.now)
+        if wait > longest.wait { longest = (cause.queue, wait) }
+      }
+    }
+    return longest.kind
+  }
+}
+
+extension LagSampler {
+  /// What a copy waits for if nothing holds it up.
+  package var usualWait: LagWait { LagWait(.lag(diagnosis.usualCause)) }
+
+  /// Returns the pairs of clusters between which the copies on `link` travel.
+  package func hops(of link: FederationLink) -> [(ClusterID, ClusterID)] {
+    diagnosis.hops(of: link)
+  }
+}
