@@ -66,6 +66,19 @@ public struct Attribution: Equatable, Sendable {
   public var floor: Floor
   /// nil for the whole run.
   public var phase: RunPhase?
+  /// The same latency by what the operations waited for; empty in results before 0.9.
+  package var waits: [Wait] = []
+
+  /// The nanoseconds of one wait in the mean latency, and in those around the median and the p99.
+  package struct Wait: Hashable, Sendable {
+    /// The name of a `WaitKind`.
+    package var kind: String
+    /// The region of its member, or the two regions of its link; empty if it has no place.
+    package var regions: [String]
+    package var mean: Int64 = 0, median: Int64 = 0, p99: Int64 = 0
+
+    package init(kind: String, regions: [String]) { (self.kind, self.regions) = (kind, regions) }
+  }
 
   public struct Decider: Equatable, Sendable {
     public var member: String

@@ -33,7 +33,7 @@ package struct PeriodResult: Sendable {
   /// The metrics that a run records for each period: its figures, and the evidence for its causes.
   package static let metrics: [Metric] = [
     .syncLag, .lagWithOutage, .lagBeyondOutage, .lagBy, .lagWait, .watchDelay,
-    .kindDowntimeStage, .failedBy,
+    .kindDowntimeStage, .slowRequestWait, .failedBy,
     .errors, .queueWait, .addedDelay, .walFsync, .elections, .leaderChanges, .stepDowns, .preVotes,
     .candidacies, .leaderless, .outOfContact, .retransmissionWait, .disconnected,
     .keepAliveTimeouts, .leasesLostBy, .apiRootCauses, .clusterDown,

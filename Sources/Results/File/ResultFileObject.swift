@@ -215,7 +215,19 @@ extension Attribution: ResultFileObject {
       .nested("p99", \.self, p99),
       .stored("deciders", \.deciders, .list(.savedObject)),
       .nested("floor", \.floor, floor),
+      .stored("waits", \.waits, .list(.savedObject), .optional),
       .stored("phase", \.phase, .nullable(.enumeration("phase")), .optional),
+    ]
+  }
+}
+
+extension Attribution.Wait: ResultFileObject {
+  static var initial: Self { Self(kind: "", regions: []) }
+  static var fields: [JSONField<Self>] {
+    [
+      .stored("kind", \.kind, .string), .stored("regions", \.regions, .list(.string)),
+      .stored("meanNs", \.mean, .amount), .stored("p50Ns", \.median, .amount),
+      .stored("p99Ns", \.p99, .amount),
     ]
   }
 }

@@ -71,7 +71,7 @@ package enum RequestClass: String, CaseIterable, Sendable {
 package enum DisconnectionPart: String, Sendable { case total, gracefulStop, backoff }
 
 /// What kept a lost lease from being renewed. These are the `kind` labels of `Metric.leasesLostBy`.
-package enum RenewalObstacle: String, CaseIterable, Sendable {
+public enum RenewalObstacle: String, CaseIterable, Sendable {
   /// No member accepts the holder's connections, or one would and the holder waits before it dials.
   case noConnection, clientBackoff
   /// The holder's stream stays with a member that is paused or gone, or beyond a partition.

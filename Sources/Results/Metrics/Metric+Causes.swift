@@ -6,7 +6,8 @@ extension Metric {
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
-    .lagBy, .lagWait, .longestLagWait, .kindDowntime, .kindDowntimeStage, .lagWithOutage,
+    .lagBy, .lagWait, .longestLagWait, .kindDowntime, .kindDowntimeStage, .slowRequestWait,
+    .lagWithOutage,
     .lagBeyondOutage,
     .clusterDown,
     .loadDowntime, .unanswered, .inFlight, .idleLoad,
@@ -163,6 +164,11 @@ extension Metric {
     .scalar, "client.worstDowntimeStage", "downtime by kind and stage", .duration, .lower,
     [.cluster, .region, .operation, .kind, .to], needs: [.load],
     meaning: "The parts of client.worstDowntime, labeled as in client.unservedStage.")
+  public static let slowRequestWait: Metric = Metric(
+    .scalar, "client.slowRequestWait", "downtime of slow requests", .duration, .lower,
+    [.cluster, .region, .operation, .kind, .from, .to], needs: [.load],
+    meaning: "The stage slowRequests of client.worstDowntimeStage, by the longest delay on the "
+      + "requests' way and its regions. `kind` is as in the `waits` of a result's attributions.")
   public static let lagWithOutage: Metric = Metric(
     .distribution, "federation.lagWithOutage", "lag with a cluster down", .duration, .lower,
     [.from, .to], needs: [.federation],

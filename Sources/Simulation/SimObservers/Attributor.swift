@@ -56,6 +56,7 @@ struct Attributor {
       sum.servers.merge(breakdown.servers)
     }
     guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
+      let median = sum.parts.mean(from: 450_000, to: 550_000),
       let tail = sum.parts.mean(from: 985_000, to: 995_000)
     else { return nil }
     // Another load of the region, such as a watcher, can use another member.
@@ -92,7 +93,25 @@ struct Attributor {
       meanParts: mean.parts, p99Latency: tail.latency, p99Parts: tail.parts, deciders: deciders,
       floor: Self.weightedMean(bounds))
     result.phase = phase
+    result.waits = waits(mean: mean.waits, median: median.waits, tail: tail.waits)
     return result
+  }
+
+  private func waits(
+    mean: TimeByCause<RequestWait>, median: TimeByCause<RequestWait>,
+    tail: TimeByCause<RequestWait>
+  ) -> [Attribution.Wait] {
+    var all = mean
+    all.add(median)
+    all.add(tail)
+    return all.parts.filter { $0.time > .zero }.map { wait, _ in
+      let regions = Set([wait.from, wait.to].compactMap(\.self)).ordered()
+      var entry = Attribution.Wait(
+        kind: wait.kind.name, regions: regions.map { plan.regions[$0].name })
+      (entry.mean, entry.median) = (mean[wait].nanoseconds, median[wait].nanoseconds)
+      entry.p99 = tail[wait].nanoseconds
+      return entry
+    }
   }
 
   /// Returns the mean of `bounds`, with the members of the first, which must be the most frequent.

@@ -179,7 +179,13 @@ extension ClientMetrics {
       let own = labels.with(kind: wait.stage.rawValue).adding(.to, members[wait.member.number])
       records.count(stages, own, time.nanoseconds)
       guard metric == .kindDowntime else { continue }
-      records.count(stages, own, time.nanoseconds, in: RunPart(wait.position.phase, wait.position))
+      let part = RunPart(wait.position.phase, wait.position)
+      records.count(stages, own, time.nanoseconds, in: part)
+      guard let delay = wait.delay else { continue }
+      let place = plan.labels(from: delay.from, to: delay.to, kind: delay.kind.name)
+      records.count(.slowRequestWait, Labels(labels.pairs + place.pairs), time.nanoseconds)
+      records.count(
+        .slowRequestWait, Labels(labels.pairs + place.pairs), time.nanoseconds, in: part)
     }
   }
 }

@@ -21,15 +21,6 @@ struct ClientMetrics: Sendable {
     var errors: [RequestFailure: Int64] = [:]
   }
 
-  /// The latency parts of some operations, and how often each member led or completed the quorum.
-  struct LatencyBreakdown: Sendable {
-    var parts: PartHistogram = PartHistogram()
-    var deciders: MemberTally = MemberTally()
-    var leaders: MemberTally = MemberTally()
-    /// The members that took the requests.
-    var servers: MemberTally = MemberTally()
-  }
-
   /// The measurements of one load in one phase of the run.
   struct PhaseMeasurements: Sendable {
     var counts: Counts = Counts()
@@ -75,9 +66,9 @@ struct ClientMetrics: Sendable {
   var periods: PeriodLog = PeriodLog()
   var series: StepSeries
   var failures: FailureDiagnosis
-  var slowdowns: Slowdowns = Slowdowns()
+  var delays: DelayFinder
   private(set) var measuredFrom: SimTime
-  private(set) var loads: IndexedTable<LoadIndex, LoadMeasurements>
+  var loads: IndexedTable<LoadIndex, LoadMeasurements>
   /// The outages by cluster and client region.
   var outages: IndexedTable<ClusterID, [RegionOutages]>
   /// The availability by client region.
@@ -94,6 +85,7 @@ struct ClientMetrics: Sendable {
     (self.windows, measuredFrom) = (windows, engine.measuredFrom)
     phases = PhaseTracker(loads: plan.loads.count)
     failures = FailureDiagnosis(engine, clusters: clusters)
+    delays = DelayFinder(memberCount: engine.members.count)
     series = StepSeries(
       until: engine.end, regions: plan.regions.map(\.name),
       clientRegions: Set(plan.loads.filter(plan.isMeasuredAtEtcd).map(\.region)).count)
@@ -182,9 +174,9 @@ struct ClientMetrics: Sendable {
 
   mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: Engine
+    _ context: ClientContext
   ) {
-    let (load, now, isRead) = (operation.load, engine.now, operation.kind.isRead)
+    let (load, now, isRead) = (operation.load, context.now, operation.kind.isRead)
     let (region, latency) = (loads[load].region, now - operation.intended)
     if succeeded {
       updateOutages(of: load, operation.kind) { $0.recordSuccess(at: now, latency: latency) }
@@ -209,20 +201,7 @@ struct ClientMetrics: Sendable {
     series.record(
       latency: latency.nanoseconds, metric: metric, due: operation.intended, in: region, at: now)
     guard let attribution else { return }
-    let server = engine.members[operation.member].id
-    var update = update
-    update?.addLatency(of: operation.times, server: server, until: now)
-    let parts = update?.latency ?? LatencySplit.parts(of: operation, server: server, until: now)
-    var (leader, decider) = (operation.times.commit.leader, operation.times.commit.decider)
-    if !operation.kind.changesObjects {
-      let current = engine.groups[engine.cluster(of: operation.member)].leader
-      (leader, decider) = (
-        current.map { engine.members[$0].id } ?? .none, operation.times.read.decider
-      )
-    }
-    loads[load].parts[part].breakdowns[attribution].record(
-      latencyParts: parts, total: latency, server: server, leader: leader,
-      quorumCompletedBy: decider)
+    recordParts(of: operation, update, in: part, breakdown: attribution, context)
   }
 
   /// Counts a measured operation that has ended, and returns its part of the run.
@@ -265,16 +244,6 @@ struct ClientMetrics: Sendable {
 
   mutating func recordConflict(of load: LoadIndex, at time: SimTime) {
     updateCounts(load, at: time) { $0.conflicts += 1 }
-  }
-
-  /// Records the latency `parts` of an event that a watcher of `load` has received.
-  mutating func recordWatchEvent(
-    of load: LoadIndex, _ parts: [Int64], due: SimTime, at now: SimTime, _ commit: CommitTrace
-  ) {
-    loads[load].parts[part(at: due)].breakdowns[Attribution.Operation.watch.index]
-      .record(
-        latencyParts: parts, total: now - due, server: .none, leader: commit.leader,
-        quorumCompletedBy: commit.decider)
   }
 
   /// Uncounts an operation whose client was lost with its region, because nobody waits for it.
@@ -342,18 +311,6 @@ extension ClientMetrics {
     } else {
       loads[operation.load].unanswered.recordInFlight(of: latency, due: due, at: end, in: windows)
     }
-  }
-}
-
-extension ClientMetrics.LatencyBreakdown {
-  fileprivate mutating func record(
-    latencyParts parts: [Int64], total latency: SimDuration, server: MemberID, leader: MemberID,
-    quorumCompletedBy decider: MemberID
-  ) {
-    self.parts.record(parts, latency: latency.nanoseconds)
-    deciders.add(decider)
-    leaders.add(leader)
-    servers.add(server)
   }
 }
 

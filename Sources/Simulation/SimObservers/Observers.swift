@@ -10,7 +10,7 @@ import FedsimSimKernel
 /// it has been handled, and get only read access to the system, so they cannot change the run.
 public struct Observers: Sendable {
   /// The interval between samples of queues. Samples follow events and schedule none.
-  private static let sampleInterval: SimDuration = .milliseconds(100)
+  static let sampleInterval: SimDuration = .milliseconds(100)
 
   public var probe: Probe?
   /// The events that a trace has not taken yet; nil if the run is not traced.
@@ -84,8 +84,7 @@ public struct Observers: Sendable {
       clients.withdraw(id, context.endedOperations[index])
     case .operationEnded(let id, let index, let outcome, let update):
       recordEnd(
-        id, context.endedOperations[index], succeeded: outcome == .succeeded, update, context.engine
-      )
+        id, context.endedOperations[index], succeeded: outcome == .succeeded, update, context)
     case .updateConflicted(let load, let time): clients.recordConflict(of: load, at: time)
     case .writesSkipped(let load, let count):
       clients.recordSkippedWrites(Int64(count), of: load, at: now)
@@ -114,6 +113,8 @@ public struct Observers: Sendable {
     case .namedObjects(let observation):
       objects?.consume(observation, context)
       discovery?.consume(observation, context)
+    case .lease(.obstructed(let load, let obstacle)):
+      clients.delays.record(obstacle, of: load, at: now)
     case .lease(let observation): leases.consume(observation, context.engine, into: &records)
     case .watch(let watcher, let observation):
       watches.consume(observation, of: watcher, context, &clients, into: &records)
@@ -147,6 +148,8 @@ public struct Observers: Sendable {
     defer { if isClosing { markUnrecovered(observation, engine.plan) } }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
+    case .walSync(let member, let time) where time >= DelayFinder.notableDelay:
+      clients.delays.recordFsync(of: member, taking: time, engine)
     case .roleChanged: hasStateChanged = true
     case .reachableLeaderChanged(let cluster, _):
       hasStateChanged = true
@@ -187,7 +190,7 @@ public struct Observers: Sendable {
     case .violation(let violation): records.addViolation(violation)
     case .reached(let number): federation.markTested(invariant: number)
     case .custom(let observation as FederationObservation):
-      federation.consume(observation, clients.slowdowns, engine)
+      federation.consume(observation, clients.delays.slowdowns, engine)
       outages?.consume(observation)
       if case .served(let sample, let dueAt, let revision) = observation {
         watches.recordCopy(sample, dueAt: dueAt, storedAt: revision, engine, into: &records)
@@ -244,27 +247,28 @@ public struct Observers: Sendable {
 
   private mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: Engine
+    _ context: ClientContext
   ) {
-    traced?.append(.requestEnded(EndedRequest(id, operation, succeeded: succeeded, engine)))
-    if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, engine) }
+    traced?.append(.requestEnded(EndedRequest(id, operation, succeeded: succeeded, context.engine)))
+    if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, context.engine) }
     guard operation.load.number < firstClientOfSteps else {
       let failure = succeeded ? nil : operation.failure ?? .unanswered
-      objects?.recordEnd(of: id, failure: failure, at: engine.now)
+      objects?.recordEnd(of: id, failure: failure, at: context.now)
       return
     }
-    clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
-    probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
+    clients.recordEnd(id, operation, succeeded: succeeded, update, context)
+    probe?.recordEnd(of: operation, succeeded: succeeded, at: context.now)
     guard operation.isMeasured else { return }
     if let call = operation.call {
       reads.recordCall(
-        in: engine.plan.loads[operation.load].region, deadFor: call.deadFor, at: engine.now)
-      if call.deadFor != nil { federation.record(.wrongAnswer, at: engine.now) }
+        in: context.engine.plan.loads[operation.load].region, deadFor: call.deadFor, at: context.now
+      )
+      if call.deadFor != nil { federation.record(.wrongAnswer, at: context.now) }
     }
     if !succeeded {
-      federation.record(operation.kind == .call ? .failedCall : .failedRequest, at: engine.now)
+      federation.record(operation.kind == .call ? .failedCall : .failedRequest, at: context.now)
     } else if operation.kind == .linearizableRange || operation.kind == .serializableRange {
-      recordTime(ofRange: operation, engine)
+      recordTime(ofRange: operation, context.engine)
     }
   }
 
@@ -282,7 +286,7 @@ public struct Observers: Sendable {
   /// Samples what waiting clients are waiting for, and at each interval also the queues and the
   /// causes of replication lag.
   mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
-    if hasStateChanged, disruptions.hasOccurred { clients.slowdowns.update(context.engine) }
+    if hasStateChanged, disruptions.hasOccurred { clients.delays.slowdowns.update(context.engine) }
     hasStateChanged = false
     if !context.engine.isMeasuring { return sampleDiscoveryIfDue(context) }
     clients.sampleDowntime(context, clusters)
@@ -308,7 +312,7 @@ public struct Observers: Sendable {
     clients.failures.finish(at: end, context, into: &records)
     clusters.finish(at: end, context.engine, into: &records)
     leases.finish(at: end, context.engine, into: &records)
-    watches.finish(at: end, context.engine, into: &records)
+    watches.finish(at: end, context, &clients, into: &records)
     for index in kubernetes.indices {
       records.merge(kubernetes[index].finish(at: end, context.engine))
     }

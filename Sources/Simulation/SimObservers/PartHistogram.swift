@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 
 /// Sums of latency parts by latency, so that the split of any percentile range can be computed
 /// without keeping the operations. Buckets are those of `Histogram`, widened to 1/64.
@@ -10,8 +11,12 @@ struct PartHistogram: Sendable {
     var latency: Int64 = 0
     /// By `LatencyPart.rawValue`; empty without operations, as most rows are.
     var parts: [Int64] = []
+    var labeled: TimeByCause<Relabeling> = TimeByCause()
 
-    mutating func add(_ count: Int64, latency: Int64, _ parts: [Int64]) {
+    mutating func add(
+      _ count: Int64, latency: Int64, _ parts: [Int64], _ labeled: TimeByCause<Relabeling>
+    ) {
+      if !labeled.parts.isEmpty { self.labeled.add(labeled) }
       self.count += count
       self.latency += latency
       if self.parts.isEmpty {
@@ -22,6 +27,13 @@ struct PartHistogram: Sendable {
     }
   }
 
+  /// A mean latency, and two divisions of it.
+  struct Mean {
+    let latency: Int64
+    let parts: [Int64]
+    let waits: TimeByCause<RequestWait>
+  }
+
   var count: Int64 { rows.reduce(0) { $0 + $1.count } }
 
   private static func index(of latency: Int64) -> Int {
@@ -30,16 +42,16 @@ struct PartHistogram: Sendable {
     return shift << 6 + Int(latency >> Int64(shift))
   }
 
-  mutating func record(_ parts: [Int64], latency: Int64) {
+  mutating func record(_ parts: [Int64], _ labeled: TimeByCause<Relabeling>, latency: Int64) {
     let i = Self.index(of: latency)
     grow(to: i + 1)
-    rows[i].add(1, latency: latency, parts)
+    rows[i].add(1, latency: latency, parts, labeled)
   }
 
   mutating func merge(_ other: PartHistogram) {
     grow(to: other.rows.count)
     for (i, row) in other.rows.enumerated() where row.count > 0 {
-      rows[i].add(row.count, latency: row.latency, row.parts)
+      rows[i].add(row.count, latency: row.latency, row.parts, row.labeled)
     }
   }
 
@@ -49,7 +61,7 @@ struct PartHistogram: Sendable {
 
   /// Mean latency and mean parts of the operations ranked between the two shares (parts per
   /// million), by buckets; nil when there is none.
-  func mean(from low: Int64, to high: Int64) -> (latency: Int64, parts: [Int64])? {
+  func mean(from low: Int64, to high: Int64) -> Mean? {
     let total = count
     guard total > 0 else { return nil }
     let first = Int64(Int128(total) * Int128(low) / 1_000_000)
@@ -58,6 +70,7 @@ struct PartHistogram: Sendable {
     var taken: Int64 = 0
     var latency: Int128 = 0
     var parts = [Int128](repeating: 0, count: LatencyPart.allCases.count)
+    var labeled = TimeByCause<Relabeling>()
     for row in rows where row.count > 0 {
       let overlap = min(seen + row.count, last) - max(seen, first)
       seen += row.count
@@ -67,8 +80,21 @@ struct PartHistogram: Sendable {
       for p in parts.indices {
         parts[p] += Int128(row.parts[p]) * Int128(overlap) / Int128(row.count)
       }
+      for (label, time) in row.labeled.parts {
+        let share = Int128(time.nanoseconds) * Int128(overlap) / Int128(row.count)
+        labeled.add(SimDuration(nanoseconds: Int64(clamping: share)), to: label)
+      }
     }
     guard taken > 0 else { return nil }
-    return (Int64(latency / Int128(taken)), parts.map { Int64($0 / Int128(taken)) })
+    let means = parts.map { Int64($0 / Int128(taken)) }
+    var waits = TimeByCause<RequestWait>()
+    for (part, time) in zip(LatencyPart.allCases, means) where time > 0 {
+      let usual = RequestWait(.part(part))
+      waits.add(SimDuration(nanoseconds: time), to: usual)
+      for (label, time) in labeled.parts where label.part == part {
+        waits.move(min(time / taken, waits[usual]), from: usual, to: label.wait)
+      }
+    }
+    return Mean(latency: Int64(latency / Int128(taken)), parts: means, waits: waits)
   }
 }

@@ -10,6 +10,8 @@ struct RegionOutages: Sendable {
   /// of `RequestClass.allCases`.
   var meters: [OutageMeter]
 
+  static let firstMeterOfKinds: Int = 3
+
   var reads: OutageMeter { meters[0] }
   var writes: OutageMeter { meters[1] }
   var all: OutageMeter { meters[2] }
@@ -19,7 +21,9 @@ struct RegionOutages: Sendable {
 
   /// The meters of the kinds of request that were sent.
   var kinds: [(kind: RequestClass, meter: OutageMeter)] {
-    zip(RequestClass.allCases, meters[3...]).filter { $1.newest != nil }.map { ($0, $1) }
+    zip(RequestClass.allCases, meters[Self.firstMeterOfKinds...]).filter { $1.newest != nil }.map {
+      ($0, $1)
+    }
   }
 
   init(from start: SimTime) {

@@ -81,7 +81,7 @@ struct CallCauses {
     let found = Bottleneck(in: outcome, CauseScope(phases: [.fault]), waitingAtLeast: time / 20) {
       $0 == .linkDelay || $0 == .packetLoss
     }
-    guard let found else { return LatencyCauses.unexplained }
+    guard let found else { return .unexplained }
     return found.kind == .linkDelay ? found.cause : LagCause.retransmission.cause(in: outcome)
   }
 

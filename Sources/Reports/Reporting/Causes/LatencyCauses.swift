@@ -3,26 +3,25 @@ import FedsimScorecards
 import FedsimSimKernel
 import FedsimStatistics
 
-/// Divides the latency of one row into distance, disks and queues.
+/// Divides the latency of one row into the waits that the simulator has labeled.
 struct LatencyCauses {
   @Indirect var outcome: Outcome
   let row: ScoreRow
   let figure: ScoreFigure
 
-  /// The time on the way that neither the distance nor a measured queue accounts for.
-  static let unexplained: RootCause = RootCause(
-    .unexplainedTime, "messages that take longer than the distance explains", nil)
-  private static let range: RootCause = RootCause(
-    .rangeTime, "the CPU time for the keys that a range counts and returns", nil)
-
-  private var phase: RunPhase { figure.phase ?? .normal }
-  /// Whether the parts are those of the slowest requests, and not those of the mean.
-  private var isTail: Bool {
-    row == .writeTail || row == .readTail || row.measured?.isTail == true && phase == .after
+  private var phase: RunPhase {
+    figure.phase ?? (row == .watchLongest && outcome.isDisturbed ? .fault : .normal)
+  }
+  /// The requests whose waits are given: those around the p99 or the median, or all.
+  private var statistic: Statistic {
+    if row == .watchLongest || row.measured?.isTail == true {
+      return isKubernetes && phase == .fault ? .mean : .p99
+    }
+    return phase == .normal || isKubernetes ? .mean : .p50
   }
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 
-  /// Returns the parts of the mean latency in the figure's region, or those of its tail.
+  /// Returns the waits of the requests from the figure's region.
   func breakdown(_ operation: Attribution.Operation) -> Breakdown? {
     let target = figure.filter[.cluster].map { " to the cluster \($0)" } ?? ""
     let origin =
@@ -34,11 +33,12 @@ struct LatencyCauses {
     let noun =
       (!isKubernetes ? "" : local == nil ? "API " : "etcd ")
       + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
+    let typical = statistic == .p50 && !own.waits.isEmpty ? "median" : "average"
     let subject =
-      isTail
+      statistic == .p99
       ? "\(period)the slowest 1% of \(noun)s\(origin) take"
-      : "\(period)the average \(noun)\(origin) takes"
-    var all = parts(of: own, isTail ? own.p99 : own.mean)
+      : "\(period)the \(typical) \(noun)\(origin) takes"
+    var all = parts(of: own)
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"
       all.insert(
@@ -55,8 +55,9 @@ struct LatencyCauses {
     {
       return nil
     }
+    found.hasOwnWaits = !isKubernetes
     if phase != .normal, let before = split(operation, .normal) {
-      found.compare(withUsual: parts(of: before, before.mean))
+      found.compare(withUsual: parts(of: before))
     }
     return found
   }
@@ -73,7 +74,7 @@ struct LatencyCauses {
     let rest = RootCause(.unexplainedTime, "the trip to the member and the wait there", nil)
     return Breakdown(
       row, "\(period)the average serializable read\(origin) takes",
-      [.init("range", Self.range, own), .init("other", rest, reads.mean - own)])
+      [.init("range", .range, own), .init("other", rest, reads.mean - own)])
   }
 
   /// Returns the time that members spent on the ranges of `clients`, divided by `count` requests.
@@ -123,111 +124,53 @@ struct LatencyCauses {
     return outcome.roundTrips.dropFirst(one).first?.dropFirst(other).first ?? 0
   }
 
-  /// Returns `times` by cause. A trip counts as distance only up to the round trip of its link.
-  private func parts(of split: WhySplit, _ times: [Int64]) -> [Breakdown.Part] {
-    var delay: Int64 = 0
-    let parts = LatencyFactor.allCases.map { factor -> Breakdown.Part in
-      let time = factor.time(in: times)
-      var part = Breakdown.Part(factor.entry.name, cause(of: factor, time, split), time)
+  /// Returns the waits of `split`. A kind of wait that occurs in several places gets none.
+  private func parts(of split: WhySplit) -> [Breakdown.Part] {
+    let time: KeyPath<Attribution.Wait, Int64> =
+      statistic == .p99 ? \.p99 : statistic == .p50 ? \.median : \.mean
+    let waits = (split.waits.isEmpty ? olderWaits(of: split) : split.waits)
+      .filter { $0[keyPath: time] > 0 }
+    let usual = LatencyFactor.allCases.map { factor in
+      let own = waits.filter { factor.entry.parts.map(\.name).contains($0.kind) }
+      let amount = own.reduce(0) { $0 &+ $1[keyPath: time] }
+      var part = Breakdown.Part(factor.entry.name, cause(of: factor, amount, split), amount)
       part.component = .init(kind: .latency(factor), names: [])
-      // Jitter makes the mean trip a little longer than the median one.
-      if let trip = roundTrip(of: factor, in: split), time > trip &+ trip / 5 {
-        delay &+= time &- trip
-        part.amount = trip
-      }
       return part
     }
-    let conflicts =
-      row.measured?.quantity == .update ? outcome.total(.conflicts, filter: figure.filter) : 0
-    var rest: Breakdown.Part =
-      conflicts > split.count / 10
-      ? .init("conflicts", .conflicts, "attempts that are repeated after a conflict", nil, delay)
-      : .init("delays on the way", causeOfDelay(delay, split), delay)
-    rest.component = Self.unexplained.identity
-    assert((parts + [rest]).sum == times.reduce(0, &+), "the parts must add up to the latency")
-    return parts + [rest]
+    let labeled = waits.map {
+      (WaitKind($0.kind, among: WaitKind.ofRequests), $0.regions, $0[keyPath: time])
+    }
+    let delays = labeled.filter { if case .part = $0.0 { false } else { true } }
+    return usual + StageCauses(scope(of: split), in: outcome).parts(of: delays)
   }
 
-  /// Returns the longest time that distance alone gives `factor`; nil if it is not a trip.
-  private func roundTrip(of factor: LatencyFactor, in split: WhySplit) -> Int64? {
-    let leader = outcome.regionIndex(ofMember: split.floor.leader)
-    // After a leader change, the requests of one phase have taken different paths.
-    let farthest = split.leaderChanged ? outcome.roundTrips.joined().max() ?? 0 : 0
-    let own = outcome.clusters.filter { $0.name == split.cluster }.flatMap(\.members).map(
-      outcome.regionIndex)
-    let widest = min(farthest, own.flatMap { one in own.map { trip(one, $0) } }.max() ?? .max)
-    switch factor {
-    case .replication, .readBatch:
-      let decider = split.deciders.first.flatMap { outcome.regionIndex(ofMember: $0.member) }
-      return max(split.floor.quorumRoundTrip, trip(leader, decider), widest)
-    case .leaderTrip: return max(split.floor.leaderRoundTrip, widest)
-    case .clientTrip: return max(split.floor.clientRoundTrip, phase == .fault ? farthest : 0)
-    default: return nil
+  /// Returns the waits of a result before 0.9, whose trips are explained only up to their distance.
+  private func olderWaits(of split: WhySplit) -> [Attribution.Wait] {
+    let distances: [LatencyFactor: Int64] = [
+      .replication: split.floor.quorumRoundTrip, .readBatch: split.floor.total,
+      .leaderTrip: split.floor.leaderRoundTrip, .clientTrip: split.floor.clientRoundTrip,
+    ]
+    return LatencyFactor.allCases.map { factor in
+      let time = factor.time(in: statistic == .p99 ? split.p99 : split.mean)
+      let isExplained = time / 2 <= distances[factor] ?? .max
+      let kind: WaitKind = isExplained ? .part(factor.entry.parts[0]) : .unexplained
+      var wait = Attribution.Wait(kind: kind.name, regions: [])
+      (wait.mean, wait.median, wait.p99) = (time, time, time)
+      return wait
     }
   }
 
   private func scope(of split: WhySplit) -> CauseScope {
-    var scope = CauseScope(phase, cluster: split.cluster, region: split.region, in: outcome)
-    // A watch event can come from a writer in any region.
-    if row.measured?.quantity == .watch { scope.regions = nil }
-    return scope
+    CauseScope(phase, cluster: split.cluster, region: split.region, in: outcome)
   }
 
-  /// Returns the queue of one of these `kinds` that can account for `time` in the period and on the
-  /// way of `split`; nil if there is none.
-  private func queue(_ kinds: [QueueKind], explaining time: Int64, _ split: WhySplit) -> RootCause?
-  {
-    guard time >= 1_000_000 else { return nil }
-    let scope = scope(of: split)
-    let lasting = isTail ? 500_000_000 : scope.length(in: outcome) / 20
-    let queue = Bottleneck(
-      in: outcome, scope, waitingAtLeast: time / 10, lasting: lasting, where: kinds.contains)
-    switch queue?.kind {
-    case .slowDisk: return .slowDisk
-    // Lost leadership outranks the queue that it causes.
-    case .window, .slowStart: return outcome.repeatedElections(in: scope) ?? queue?.cause
-    default: return queue?.cause
-    }
-  }
-
-  /// Returns whether the waits for TCP after a cut are at least half of the mean `time` of `split`.
-  private func isRetransmission(_ time: Int64, _ split: WhySplit) -> Bool {
-    let waits = outcome.histogram(.retransmissionWait, filter: Labels(.region, split.region))
-    guard phase == .fault, waits.count > 0 else { return false }
-    return Int128(waits.sum) * 2 >= Int128(time) * Int128(split.count)
-  }
-
-  private func causeOfDelay(_ time: Int64, _ split: WhySplit) -> RootCause {
-    if isRetransmission(time, split) { return .retransmission }
-    // A message waits on its link, or else for a receiver that is busy.
-    let onLink = queue([.linkDelay, .packetLoss, .bandwidth, .window], explaining: time, split)
-    var cause = onLink ?? queue(QueueKind.allCases, explaining: time, split) ?? Self.unexplained
-    // A message that is sent again also waits for a slow disk meanwhile, so the two overlap.
-    if cause.setting == .faultLoss, outcome.settings[.faultDiskDelay] != nil { cause.setting = nil }
-    return cause
-  }
-
-  /// Returns why a request has spent `time` with the processors of its member.
-  private func causeOfServing(_ time: Int64, _ split: WhySplit) -> RootCause {
-    let reads = Labels(.cluster, split.cluster).adding(.region, split.region).adding(
-      .operation, "read")
-    let count = isTail ? split.count / 100 : split.count
-    if row.measured?.quantity == .read, rangeTime(of: reads, per: count) > time / 2 {
-      return Self.range
-    }
-    if outcome.duration(ofSetting: .requestCPU) ?? 0 > time / 2 {
-      return RootCause(.queue(.processor), "the CPU time of each request", .requestCPU)
-    }
-    return queue([.processor, .largeValues], explaining: time, split)
-      ?? RootCause(.latency(.serving), "the CPU time within the etcd members", nil)
-  }
-
+  /// Returns the words and the key for the `time` in which `factor` has taken its usual course.
   private func cause(of factor: LatencyFactor, _ time: Int64, _ split: WhySplit) -> RootCause {
     let (settings, leader) = (outcome.settings, outcome.label(ofMember: split.floor.leader))
-    func disk(_ text: String) -> RootCause {
-      queue([.slowDisk, .diskThroughput], explaining: time, split)
-        ?? RootCause(.latency(factor), text, phase == .normal ? .disk : nil)
+    func named(_ text: String, _ setting: Setting? = nil) -> RootCause {
+      RootCause(.latency(factor), text, setting)
     }
+    let disk: Setting? = phase == .normal ? .disk : nil
     switch factor {
     case .replication, .readBatch:
       let decider = outcome.label(ofMember: split.deciders.first?.member ?? split.floor.decider)
@@ -244,55 +187,31 @@ struct LatencyCauses {
     // Other clusters forward their writes to the hub, and lease holders connect to it.
     case .clientTrip where settings[.hub] ?? split.cluster != split.cluster,
       .clientTrip where settings[.hub] != nil && settings[.leaseTTL] != nil:
-      return RootCause(
-        .latency(factor), "the round trip to the cluster that owns the objects", .hub)
-    case .clientTrip:
-      return RootCause(.latency(factor), "the round trip to the nearest working member", .members)
-    case .leaderDisk: return disk("the WAL fsync on the leader")
-    case .followerDisk: return disk("the WAL fsync on the followers")
-    case .memberDisk: return disk("the WAL fsync on the member that takes the request")
-    case .noLeader where outcome.total(.elections) == 0 && isRetransmission(time, split):
-      return .retransmission
-    case .noLeader where row.measured?.quantity == .keepAlive && outcome.total(.elections) == 0:
-      return settings[.stepTime] == nil
-        ? RootCause(.latency(factor), "the wait for earlier renewals on the same stream", nil)
-        : RootCause(.stage(.backendBlocked), "defragmentation, which blocks renewals", .stepTime)
+      return named("the round trip to the cluster that owns the objects", .hub)
+    case .clientTrip: return named("the round trip to the nearest working member", .members)
+    case .leaderDisk: return named("the WAL fsync on the leader", disk)
+    case .followerDisk: return named("the WAL fsync on the followers", disk)
+    case .memberDisk: return named("the WAL fsync on the member that takes the request", disk)
+    case .noLeader where row.measured?.quantity == .keepAlive:
+      return named("the wait for earlier renewals on the same stream")
     case .noLeader:
-      return outcome.repeatedElections(in: scope(of: split))
-        ?? RootCause(.latency(factor), "the wait for a leader", nil)
-    case .clientWait:
-      return outcome.missingConnection(in: split.region, explaining: time)
-        ?? RootCause(.latency(factor), "failed attempts and retries", nil)
-    case .serving: return causeOfServing(time, split)
+      return outcome.repeatedElections(in: scope(of: split)) ?? named("the wait for a leader")
+    case .clientWait: return named("failed attempts and retries")
+    case .serving where outcome.duration(ofSetting: .requestCPU) ?? 0 > time / 2:
+      return RootCause(.queue(.processor), "the CPU time of each request", .requestCPU)
+    case .serving: return named("the CPU time within the etcd members")
     case .apply where settings[.session] != nil:
-      return RootCause(
-        .latency(factor), "the wait for a version that the same clients have already seen", .session
-      )
-    case .apply:
-      if let queue = queue(QueueKind.allCases, explaining: time, split) { return queue }
-      // In results before 0.7, this part includes the time of a range.
-      let hasWrites = Metric.writeLatencies.contains { outcome.hasData($0) }
-      return hasWrites
-        ? RootCause(.latency(factor), "the wait until the member has applied earlier writes", nil)
-        : RootCause(.slowResponses, "the wait within the etcd member", nil)
+      return named("the wait for a version that the same clients have already seen", .session)
+    case .apply where settings[.applyTime] != nil: return QueueKind.apply.cause(in: outcome)
+    // In results before 0.7, this part includes the time of a range.
+    case .apply where !Metric.writeLatencies.contains(where: { outcome.hasData($0) }):
+      return .unexplained
+    case .apply: return named("the wait until the member has applied earlier writes")
     case .fanOut where settings[.watchProcessing] != nil:
-      return RootCause(.latency(factor), "watchers that read events too slowly", .watchProcessing)
-    case .fanOut: return causeOfFanOut(time, split)
+      return named("watchers that read events too slowly", .watchProcessing)
+    case .fanOut where phase != .normal: return .unexplained
+    case .fanOut:
+      return named("the member's CPU, which encodes each event for every watcher", .watchEvent)
     }
-  }
-
-  /// Returns why watch events have spent `time` at their member.
-  private func causeOfFanOut(_ time: Int64, _ split: WhySplit) -> RootCause {
-    if queue([.largeValues], explaining: time, split) == nil {
-      // Flow control keeps the backlog of a slow link at the member, so any lasting queue counts.
-      let onLink = queue([.packetLoss, .bandwidth, .window], explaining: 1_000_000_000, split)
-      if let onLink, time > 100_000_000 { return onLink }
-      guard phase == .normal else {
-        return RootCause(.unexplainedTime, "the wait of events at the watchers' member", nil)
-      }
-    }
-    return RootCause(
-      .latency(.fanOut), "the member's CPU, which encodes each event for every watcher", .watchEvent
-    )
   }
 }

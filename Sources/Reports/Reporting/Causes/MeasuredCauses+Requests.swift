@@ -38,8 +38,10 @@ extension MeasuredCauses {
     if run.periods.isEmpty || metric != .kindDowntimeStage {
       let records = run.wholeRunRecords(metric).filter { isOwn($0.labels) }
       let phase = longestGap(of: figure).map { run.phase(at: $0.from / 2 + $0.to / 2) }
+      let waits = run.wholeRunRecords(.slowRequestWait).filter { isOwn($0.labels) }
       stages = parts(
-        ofStages: records, stageCauses(behind: records, in: phase, lasting: figure.value ?? 0))
+        ofStages: records, slowRequests: metric == .kindDowntimeStage ? waits : [],
+        stageCauses(behind: records, in: phase, lasting: figure.value ?? 0))
     } else {
       stages = stagesByPeriod(of: figure, isOwn)
     }
@@ -47,13 +49,17 @@ extension MeasuredCauses {
       .apiDowntime,
       "\(opening(of: figure))the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
       isRecovery: true, stages.map(\.part))
+    found?.hasOwnWaits = true
     let last = run.remainingBlockers(of: metric, figure.filter).first(where: isOwn)
     // TCP recovers by itself, so these waits are only the end of the partition's harm.
     var passing: [DowntimeStage] = [.reconnecting, .clientRetransmission]
     if stages.contains(where: { $0.stage == .reconnecting }) {
       passing += [.unknownLeader, .catchUp]
     }
-    let blocking = stages.last { $0.stage.rawValue == last?[.kind] && !passing.contains($0.stage) }
+    let blocking = stages.filter {
+      $0.stage.rawValue == last?[.kind] && !passing.contains($0.stage)
+    }
+    .max { $0.part.amount < $1.part.amount }
     found?.blame(remaining: figure.isUnrecovered ? [blocking?.part.cause] : [])
     return found
   }
@@ -88,7 +94,8 @@ extension MeasuredCauses {
       let length = records.reduce(0) { $0 &+ $1.scalar }
       let causes = limited(to: part).stageCauses(
         behind: records, in: period == nil ? .normal : nil, lasting: length)
-      var stages = parts(ofStages: records, causes)
+      let waits = all.filter { $0.metric == .slowRequestWait && isOwn($0.labels) }
+      var stages = parts(ofStages: records, slowRequests: waits, causes)
       for index in stages.indices { stages[index].part.period = period }
       return stages
     }
@@ -101,18 +108,28 @@ extension MeasuredCauses {
     let scope = CauseScope(
       phase, cluster: records.common { $0.labels[.cluster] } ?? nil,
       region: records.common { $0.labels[.region] } ?? nil, in: outcome)
-    return StageCauses(facts: ClientExperience(outcome: outcome), scope: scope, length: lasting)
+    return StageCauses(scope, lasting: lasting, in: outcome)
   }
 
-  /// Returns a part for each stage among the `kind` labels of `records`.
-  private func parts(ofStages records: [MetricRecord], _ causes: StageCauses)
-    -> [StagePart]
-  {
-    DowntimeStage.allCases.compactMap { stage in
+  /// Returns a part for each stage among the `kind` labels of `records`, in the order of an outage.
+  /// The stage of slow requests is divided into the waits that `slowRequests` has.
+  private func parts(
+    ofStages records: [MetricRecord], slowRequests: [MetricRecord] = [], _ causes: StageCauses
+  ) -> [StagePart] {
+    let stages = DowntimeStage.allCases.sorted {
+      WaitKind.stage($0).order < WaitKind.stage($1).order
+    }
+    return stages.flatMap { stage -> [StagePart] in
       let own = records.filter { $0.labels[.kind] == stage.rawValue }
-      guard !own.isEmpty else { return nil }
-      let amount = own.reduce(0) { $0 &+ $1.scalar }
-      return (stage, Breakdown.Part(stage.title, causes.cause(of: stage, own), amount))
+      guard !own.isEmpty else { return [] }
+      let cause = causes.cause(of: stage, own)
+      let waits = (stage == .slowRequests && cause == .unexplained ? slowRequests : []).map {
+        let regions = [$0.labels[.from], $0.labels[.to]].compactMap(\.self).distinct
+        return (WaitKind($0.labels[.kind], among: WaitKind.ofRequests), regions, $0.scalar)
+      }
+      let known = causes.parts(of: waits)
+      let rest = own.reduce(0) { $0 &+ $1.scalar } &- known.sum
+      return (known + [Breakdown.Part(stage.title, cause, rest)]).map { (stage, $0) }
     }
   }
 
@@ -149,9 +166,15 @@ extension MeasuredCauses {
     return period.length / 1_000_000 &* share
   }
 
+  /// Whether the downtime is that of keepalives, which wait and so explain no failed request.
+  var isOutageOfKeepalives: Bool {
+    card[.apiDowntime]?.filter[.operation] == RequestClass.keepAlive.rawValue
+  }
+
   /// Whether the downtime accounts for at least half of the failed requests.
   private var areFailuresDueToOutage: Bool {
-    card.showsHarm(.apiDowntime) && card[.apiDowntime]?.value ?? 0 >= equivalentDowntime / 2
+    card.showsHarm(.apiDowntime) && !isOutageOfKeepalives
+      && card[.apiDowntime]?.value ?? 0 >= equivalentDowntime / 2
   }
 
   /// Returns the failed requests by the state of their members, or else by their errors.

@@ -78,14 +78,6 @@ package struct MeasuredCauses {
     {
       return Reason("because of an overload")
     }
-    // The slowest watch event waits for the same thing as the many that are late.
-    if row == .watchLongest,
-      let late = card.harms.first(where: { $0.measured?.quantity == .watch }),
-      card.stated(late)?.period == figure.period,
-      let shared = reason(for: late)
-    {
-      return shared
-    }
     // A comparison can turn on a lag that is excused, and so is not among the harms.
     if row == .lagLongest, figure.period != nil { return reason(for: row, figure) }
     return reason(
@@ -98,21 +90,19 @@ package struct MeasuredCauses {
   }
 
   private func reason(from found: Breakdown?, for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
-    // A mean that is far below the tail does not show what the slowest requests wait for.
-    let isTail = row.measured?.isTail == true && row.baseline != nil
-    guard let found, found.cause.kind != .unexplainedTime,
-      !isTail || found.unit != .nanoseconds || found.total >= (figure.value ?? 0) / 4,
-      !limited(to: figure).isMeanFarAbove(figure)
+    guard let found, !isFarFrom(figure, found),
+      found.hasOwnWaits || found.cause.kind != .unexplainedTime
     else { return limited(to: figure).events.reason(for: row) }
     return Reason(found, in: outcome)
   }
 
-  /// Returns whether `figure` is a median that the parts of its mean cannot explain, because a few
-  /// very slow samples make up that mean.
-  private func isMeanFarAbove(_ figure: ScoreFigure) -> Bool {
-    guard figure.statistic == .p50, let metric = figure.metric else { return false }
-    let mean = outcome.value(metric, .mean, filter: figure.filter, phase: figure.phase).merged
-    return (mean ?? 0) / 4 > figure.value ?? .max
+  /// Returns whether the requests that `found` divides differ too much from those of a latency's
+  /// `figure` to explain it. That can be so for a mean, or for the loads of a region together.
+  private func isFarFrom(_ figure: ScoreFigure, _ found: Breakdown) -> Bool {
+    guard found.unit == .nanoseconds, let value = figure.value, found.row.baseline != nil,
+      found.row.measured?.quantity != .staleReads
+    else { return false }
+    return found.total < value / 4 || figure.statistic == .p50 && found.total / 4 > value
   }
 
   /// The sentences on the overload of etcd and of the replication.
@@ -192,6 +182,7 @@ package struct MeasuredCauses {
     case .podsMissingFor: longestMissingPods(figure)
     case .rollout, .rolloutInFault: rollout(row, figure)
     case .lagLongest, .lagAmongOthers: lag(row, figure)
+    case .watchLongest: breakdown(of: .watch, row, figure)
     default: nil
     }
   }
@@ -206,10 +197,7 @@ package struct MeasuredCauses {
     case .read: latency.breakdown(.read)
     case .update: latency.breakdown(.update)
     case .keepAlive: latency.breakdown(.keepAlive)
-    // Only delivered events have parts, which cannot explain a figure that pending ones make.
-    case .watch where events.causeInMember(of: row) != nil: nil
-    case .watch:
-      latency.breakdown(.watch).flatMap { $0.total >= (figure.value ?? 0) / 4 ? $0 : nil }
+    case .watch: latency.breakdown(.watch)
     case .lag: lag(row, figure)
     // A federation's reads are stale for the same reason that its copies are late.
     case .staleReads: outcome.hasFederation && !row.isNormal ? lag(row, figure) : nil

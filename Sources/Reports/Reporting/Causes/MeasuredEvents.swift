@@ -79,8 +79,7 @@ struct MeasuredEvents {
     if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
       return Reason("because the pods of the bad version never become ready")
     }
-    if let cause = causeInMember(of: row) ?? causeInRetransmission(of: row) ?? causeInQueue(of: row)
-    {
+    if let cause = row == .catchUp ? causeOfCatchUp : causeOfSlowdown(in: row) {
       return Reason(cause, in: outcome)
     }
     guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
@@ -97,74 +96,25 @@ struct MeasuredEvents {
     return isOverloaded ? Reason("because of an overload") : nil
   }
 
-  /// Returns what has held up a member for at least half as long as its watch events or its
-  /// catch-up have taken; nil if nothing has, or if `row` measures neither.
-  func causeInMember(of row: ScoreRow) -> RootCause? {
-    let isWatch = row == .watchLongest || row.measured?.quantity == .watch && !row.isNormal
-    guard isWatch || row == .catchUp, let figure = card.stated(row), let time = figure.value else {
-      return nil
+  /// Returns what has held up the catch-up of a member for half of its time; nil if nothing has.
+  private var causeOfCatchUp: RootCause? {
+    guard let figure = card.stated(.catchUp), let time = figure.value else { return nil }
+    let member = figure.place.with(kind: DowntimeStage.reconnecting.rawValue)
+    if worst(.outOfContact, member) >= time / 2 {
+      return Blocker.reconnecting.part(0, in: outcome).cause
     }
-    let region = figure.filter[.to] ?? figure.filter[.region]
-    let longest = max(time, card[.watchLongest]?.value ?? 0)
-    if isWatch, let cause = outcome.missingConnection(in: region, explaining: longest) {
-      return cause
-    }
-    // A catch-up begins when the partition ends.
-    let stages: [DowntimeStage] = isWatch ? [.memberCutOff, .reconnecting] : [.reconnecting]
     let scope = CauseScope(phases: [.fault, .after])
-    for stage in stages {
-      let records = outcome.runs[figure.worstRun].wholeRunRecords(.outOfContact).filter {
-        $0.labels[.kind] == stage.rawValue && $0.scalar >= time / 2
-          && $0.labels[.region] == region ?? $0.labels[.region]
-      }
-      guard !records.isEmpty else { continue }
-      let causes = StageCauses(
-        facts: ClientExperience(outcome: outcome), scope: scope, length: time)
-      var cause = causes.cause(of: stage, records)
-      let reconnecting = Labels(.kind, DowntimeStage.reconnecting.rawValue)
-      if stage == .memberCutOff, worst(.outOfContact, reconnecting) > time / 10 {
-        cause.words += StageCauses.thenReconnects
-      }
-      return cause
-    }
-    guard row == .catchUp else { return nil }
     return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 4)?.cause
   }
 
-  /// Returns TCP's retransmission if enough requests or watches have waited long enough for it to
-  /// explain a slowdown; otherwise nil.
-  private func causeInRetransmission(of row: ScoreRow) -> RootCause? {
-    guard !row.isNormal, let figure = card.stated(row), let time = figure.value else { return nil }
-    if row == .watchLongest || row.measured?.quantity == .watch {
-      // An event is also late if its write has waited, in any region.
-      return outcome.histogram(.retransmissionWait).max >= time / 2 ? .retransmission : nil
-    }
-    guard let measured = row.measured, measured.quantity.isRequest,
-      ![.call, .lookup].contains(measured.quantity), let metric = figure.metric
-    else { return nil }
-    let region = figure.filter[.region].map { Labels(.region, $0) } ?? .none
-    let waits = outcome.histogram(.retransmissionWait, filter: region)
-    let all = outcome.histogram(metric, filter: figure.filter, phase: figure.phase)
-    let slowCount = all.count / (measured.isTail ? 100 : 2)
-    return waits.max >= time / 2 && waits.count >= slowCount / 2 ? .retransmission : nil
-  }
-
-  /// Returns the overload or the queue that was measured in the period of a slowdown, and is large
-  /// enough to explain it; nil if there is none. Without a fault, an overload has its own sentence.
-  private func causeInQueue(of row: ScoreRow) -> RootCause? {
-    guard outcome.isDisturbed, let figure = card.stated(row), let time = figure.value else {
-      return nil
-    }
-    // Flow control keeps most of a watch's backlog at the member, so the link's queue stays short.
-    if row == .watchLongest || row.measured?.quantity == .watch && !row.isNormal {
-      let scope = CauseScope(phases: [.fault])
-      return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 2) {
-        [.packetLoss, .bandwidth, .window].contains($0)
-      }?.cause
-    }
+  /// Returns the fault that has slowed down requests which have no waits of their own, such as
+  /// serializable reads or those of kubectl; nil if none was measured to be large enough.
+  private func causeOfSlowdown(in row: ScoreRow) -> RootCause? {
     guard let measured = row.measured, measured.quantity.isRequest, measured.quantity != .call,
-      !row.isNormal
+      !row.isNormal, let figure = card.stated(row), let time = figure.value
     else { return nil }
+    let stalls = outcome.histogram(.retransmissionWait, filter: figure.place)
+    if measured.isTail, stalls.max >= time / 2 { return .retransmission }
     let scope = CauseScope(
       measured.period, cluster: figure.filter[.cluster], region: figure.filter[.region], in: outcome
     )

@@ -4,16 +4,8 @@ import FedsimText
 
 // The causes that lie in the connections and leases of etcd's clients, and in operators' steps.
 extension Outcome {
-  private func longest(_ part: DisconnectionPart, in region: String? = nil) -> Int64 {
-    let clients = region.map { Labels(.region, $0) } ?? .none
-    return histogram(.disconnected, filter: clients.with(kind: part.rawValue)).max
-  }
-
-  /// Returns the cause of a delay of `time`, if clients in `region` had no connection for half of
-  /// it.
-  func missingConnection(in region: String?, explaining time: Int64) -> RootCause? {
-    guard longest(.total, in: region) > time / 2 else { return nil }
-    return RootCause(.stage(.unreachable), "clients without a connection to a member", nil)
+  private func longest(_ part: DisconnectionPart) -> Int64 {
+    histogram(.disconnected, filter: Labels(.kind, part.rawValue)).max
   }
 
   /// A sentence on why clients had no connection although their member ran; empty if none did.
@@ -62,13 +54,13 @@ extension Outcome {
     ]
   }
 
-  /// Returns the main cause for which `holders` have lost leases, and a second one that accounts
+  /// Returns the main cause for which holders have lost leases, and a second one that accounts
   /// for a third of them. Results before 0.8 have recorded none.
-  func reasonForLostLeases(of holders: Labels = .none) -> Reason {
+  func reasonForLostLeases() -> Reason {
     func count(_ obstacle: RenewalObstacle) -> Int64 {
-      total(.leasesLostBy, filter: holders.with(kind: obstacle.rawValue))
+      total(.leasesLostBy, filter: Labels(.kind, obstacle.rawValue))
     }
-    let all = total(.leasesLostBy, filter: holders)
+    let all = total(.leasesLostBy)
     let ranked = RenewalObstacle.allCases.filter { count($0) > 0 }.sorted { count($0) > count($1) }
     let second = ranked.dropFirst().prefix(1).filter { count($0) >= all / 3 }
     let named = [ranked.first ?? .slowResponse] + second

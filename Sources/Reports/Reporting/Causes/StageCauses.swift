@@ -29,19 +29,41 @@ struct StageCauses {
     if followsElections.contains(stage), let elections = outcome.repeatedElections(in: scope) {
       return elections
     }
-    let cause =
-      causeInLeadership(stage) ?? causeInConnections(stage, records) ?? causeInMember(stage)
-    return cause.kind == .slowResponses ? causeInRenewals(records) ?? cause : cause
+    return causeInHub(stage, records) ?? causeInLeadership(stage)
+      ?? causeInConnections(stage, records) ?? causeInMember(stage)
   }
 
-  /// Returns what has blocked the keepalives of `records`, if it has cost their holders any leases.
-  private func causeInRenewals(_ records: [MetricRecord]) -> RootCause? {
-    guard records.common({ $0.labels[.operation] }) == RequestClass.keepAlive.rawValue,
-      let region = records.common({ $0.labels[.region] }) ?? nil
+  /// Returns the cause of a `stage` in which the clients wait for another cluster than their own.
+  private func causeInHub(_ stage: DowntimeStage, _ records: [MetricRecord]) -> RootCause? {
+    let clusters = records.compactMap { $0.labels[.to]?.split(separator: "/").first }
+    guard let hub = outcome.settings[.hub], hub != scope.cluster, clusters.contains(hub[...])
     else { return nil }
-    let holders = Labels(.region, region)
-    guard outcome.total(.leasesLostBy, filter: holders) > 0 else { return nil }
-    return outcome.reasonForLostLeases(of: holders).cause
+    let name = outcome.noun(ofCluster: hub)
+    return switch stage {
+    case .noQuorum: RootCause(.blocker(.hub), "the outage of \(name), which owns the objects", nil)
+    case .unreachable:
+      RootCause(
+        .stage(stage), agents: "clients", "cannot reach \(name), which owns the objects",
+        .faultLength)
+    case .detection:
+      RootCause(.stage(stage), "the wait for the election timeout in \(name)", .electionTimeout)
+    default: nil
+    }
+  }
+
+  /// Returns a part for each kind of `waits`, which have regions and a time. A kind that occurs in
+  /// several places is given without any.
+  func parts(of waits: [(kind: WaitKind, regions: [String], time: Int64)]) -> [Breakdown.Part] {
+    waits.map(\.kind).distinct.sorted { $0.order < $1.order }.map { kind in
+      let own = waits.filter { $0.kind == kind }
+      let time = own.reduce(0) { $0 &+ $1.time }
+      let place = own.first { $0.time >= time / 10 * 9 }?.regions ?? []
+      var cause = kind.cause(between: place.map(outcome.withoutProvider), in: outcome)
+      if case .stage(let stage) = kind { cause = self.cause(of: stage, []) }
+      var part = Breakdown.Part(cause.text, cause, time)
+      part.component = .init(kind: cause.kind, names: [])
+      return part
+    }
   }
 
   private func causeInLeadership(_ stage: DowntimeStage) -> RootCause? {
@@ -150,7 +172,7 @@ struct StageCauses {
     // Results before 0.8 have this stage also between two timeouts.
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
       return RootCause(.stage(stage), "the pause until the clients' next request", nil)
-    default: return causeOfSlowRequests
+    default: return .unexplained
     }
   }
 
@@ -158,16 +180,6 @@ struct StageCauses {
   var queue: RootCause? {
     let wait = min(100_000_000, (outcome.duration(ofSetting: .clientTimeout) ?? .max) / 4)
     return Bottleneck(in: outcome, scope, waitingAtLeast: wait, lasting: length / 4)?.cause
-  }
-
-  /// Why requests take long while nothing else blocks them.
-  private var causeOfSlowRequests: RootCause {
-    if let error = facts.mainError.map(RootCause.init(error:)), error.kind == .quota {
-      return error
-    }
-    if let queue { return queue }
-    guard let timeout else { return RootCause(.slowResponses, "slow responses", nil) }
-    return RootCause(.slowResponses, "requests that take longer than the clients wait", timeout)
   }
 }
 
@@ -178,7 +190,7 @@ extension RootCause {
 }
 
 extension StageCauses {
-  init(in outcome: Outcome) {
-    self.init(facts: ClientExperience(outcome: outcome), scope: .wholeRun, length: 0)
+  init(_ scope: CauseScope = .wholeRun, lasting length: Int64 = 0, in outcome: Outcome) {
+    self.init(facts: ClientExperience(outcome: outcome), scope: scope, length: length)
   }
 }

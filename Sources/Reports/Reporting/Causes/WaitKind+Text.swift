@@ -6,7 +6,8 @@ extension WaitKind {
   func cause(between ends: [String], in outcome: Outcome) -> RootCause {
     let place = ends.isEmpty ? "" : ends.count == 1 ? " in \(ends[0])" : " between \(ends.listed)"
     return switch self {
-    // `LatencyCauses` words these, with the members on the request's way.
+    case .part(.apply): QueueKind.apply.cause(between: ends, in: outcome)
+    // `LatencyCauses` words the usual parts, with the members on the request's way.
     case .part, .unexplained: .unexplained
     case .stage(let stage): StageCauses(in: outcome).cause(of: stage, [])
     case .queue(let queue): queue.cause(between: ends, isBothWays: true, in: outcome)

@@ -12,6 +12,8 @@ struct WhySplit {
   /// Members that completed the quorum, most often first, with the share in parts per million.
   var deciders: [Attribution.Decider]
   var floor: Attribution.Floor
+  /// The same latency by its waits; empty in results before 0.9.
+  var waits: [Attribution.Wait] = []
   /// Whether the leader of the floor is only the one of most operations.
   var leaderChanged = false
   /// The region without the provider that all regions have in common.
@@ -82,6 +84,18 @@ struct WhySplit {
         weighted { max(0, list($0).dropFirst(index).first ?? 0) }
       }
     }
+    let kinds = found.flatMap(\.waits).map { Attribution.Wait(kind: $0.kind, regions: $0.regions) }
+    let waits = kinds.distinct.map { empty in
+      func mean(_ time: KeyPath<Attribution.Wait, Int64>) -> Int64 {
+        weighted { one in
+          let own = one.waits.first { $0.kind == empty.kind && $0.regions == empty.regions }
+          return max(0, own?[keyPath: time] ?? 0)
+        }
+      }
+      var wait = empty
+      (wait.mean, wait.median, wait.p99) = (mean(\.mean), mean(\.median), mean(\.p99))
+      return wait
+    }
     let byFloor = found.sorted { $0.floor.total < $1.floor.total }
     var floor = byFloor[(byFloor.count - 1) / 2].floor
     if Set(found.map(\.region)).count > 1 {
@@ -92,7 +106,7 @@ struct WhySplit {
     }
     return WhySplit(
       cluster: cluster, region: region, count: Int64(clamping: total), mean: parts(\.meanParts),
-      p99: parts(\.p99Parts), deciders: deciders(found, total), floor: floor)
+      p99: parts(\.p99Parts), deciders: deciders(found, total), floor: floor, waits: waits)
   }
 
   private static func deciders(_ found: [Attribution], _ total: Int128) -> [Attribution.Decider] {

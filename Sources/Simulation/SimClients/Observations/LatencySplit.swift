@@ -21,10 +21,11 @@ public struct LatencySplit {
     advance(to: times.processed, .serving)
   }
 
-  /// Returns the parts of an operation that `server` served and that ended at `end`.
-  public static func parts(of operation: Operation, server: MemberID, until end: SimTime) -> [Int64]
-  {
-    let (times, start) = (operation.times, operation.intended)
+  /// Returns the parts of an operation that `server` served, from `start` until its `end`.
+  public static func parts(
+    of operation: Operation, from start: SimTime, server: MemberID, until end: SimTime
+  ) -> [Int64] {
+    let times = operation.times
     guard operation.kind == .lease else {
       let isRead = operation.kind.isLinearizableRead
       return parts(times, isRead: isRead, from: start, server: server, until: end)

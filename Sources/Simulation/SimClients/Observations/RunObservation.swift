@@ -65,6 +65,8 @@ public enum LeaseObservation: Sendable {
   case renewed(KeyLeaseID, ttl: SimDuration)
   /// A member was the first to apply the revocation of a lease, which deleted `keyCount` keys.
   case revoked(KeyLeaseID, keyCount: Int, MemberIndex)
+  /// A holder of the load has sent a keepalive, which has this to wait for.
+  case obstructed(LoadIndex, RenewalObstacle)
 }
 
 /// Something that happened to one watcher.
@@ -73,7 +75,7 @@ public enum WatchObservation: Sendable {
   /// The watcher began afresh, at its start or after a list.
   case started(from: Revision)
   /// A member confirmed the watch on a new connection.
-  case connected
+  case connected(MemberIndex)
   /// The first response after a reconnection arrived.
   case resumed
   /// The events of a response that left the member at `sent` arrived.

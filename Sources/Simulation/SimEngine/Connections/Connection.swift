@@ -315,6 +315,7 @@ public struct Connection: Sendable {
     let stalls = isOpen && senders.contains { $0.flow.isStalled }
     if stalls != isStalled {
       lastStall = stalls ? now..<SimTime.distantFuture : lastStall.lowerBound..<now
+      if !stalls { network.recordStall(on: paths, since: lastStall.lowerBound, at: now) }
     }
     for i in senders.indices {
       let (paths, since) = (senders[i].flow.paths, senders[i].oldestQueued)

@@ -25,9 +25,17 @@ public struct Congestion: Sendable {
   /// The latest of those times. No link is congested after it.
   public private(set) var end: SimTime = .zero
 
+  /// The recent delays by link and cause. Then by link those of late packets, and of cuts.
+  private var recent: [RecentDelay]
+  private var latePackets: [RecentDelay]
+  private var stalls: [RecentDelay]
+
   init(linkCount: Int) {
     heldUntil = Array(repeating: .zero, count: linkCount * DelayCause.allCases.count)
     waits = heldUntil.map { $0..<$0 }
+    recent = heldUntil.map { _ in RecentDelay() }
+    latePackets = Array(repeating: RecentDelay(), count: linkCount)
+    stalls = latePackets
   }
 
   /// Records that `cause` holds up a packet on `link` for `delay`.
@@ -36,6 +44,29 @@ public struct Congestion: Sendable {
     let index = link * DelayCause.allCases.count + cause.rawValue
     heldUntil[index] = max(heldUntil[index], now + delay)
     end = max(end, now + delay)
+    recent[index].record(delay, until: now + delay, at: now)
+  }
+
+  /// Records a packet that needs `excess` more than the median delay of `link`, until `end`.
+  mutating func recordLatePacket(
+    _ excess: SimDuration, on link: Int, until end: SimTime, at now: SimTime
+  ) {
+    latePackets[link].record(excess, until: end, at: now)
+  }
+
+  /// Records that a connection on `link`, which a cut has stalled since `start`, flows again.
+  mutating func recordStall(since start: SimTime, on link: Int, at now: SimTime) {
+    stalls[link].record(now - start, until: now, at: now)
+  }
+
+  /// Returns the longest recent delay of each kind on `link` that had not ended at `start`.
+  package func delays(on link: Int, since start: SimTime) -> [(kind: WaitKind, length: SimDuration)]
+  {
+    let queues: [(WaitKind, RecentDelay)] = DelayCause.allCases.map {
+      (.queue($0.queue), recent[link * DelayCause.allCases.count + $0.rawValue])
+    }
+    let all = queues + [(.networkDelay, latePackets[link]), (.heldByTCP, stalls[link])]
+    return all.map { ($0, $1.longest(since: start)) }
   }
 
   /// Records that `cause` has held up a message on `link` since `start`, and does so until `end`
@@ -44,6 +75,7 @@ public struct Congestion: Sendable {
     since start: SimTime, until end: SimTime, by cause: DelayCause, on link: Int, at now: SimTime
   ) {
     let index = link * DelayCause.allCases.count + cause.rawValue
+    recent[index].record(end - start, until: end, at: now)
     guard start <= waits[index].lowerBound || waits[index].upperBound <= now else { return }
     waits[index] = start..<end
     self.end = max(self.end, end)

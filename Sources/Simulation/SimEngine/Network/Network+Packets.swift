@@ -53,7 +53,7 @@ extension Network {
   @inline(__always) mutating func carry(bytes: Int, on id: PathID, at now: SimTime) -> SimTime {
     let i = Int(id.index)
     let arrival =
-      departure(of: bytes, onStream: i, readyAt: now, at: now) + sampleDelay(ofStream: i)
+      departure(of: bytes, onStream: i, readyAt: now, at: now) + sampleDelay(ofStream: i, at: now)
     streams[i].lastArrival = max(arrival, streams[i].lastArrival)
     return streams[i].lastArrival
   }
@@ -93,6 +93,13 @@ extension Network {
     if links[link].busyUntil - now > roundTrip(of: paths.out) { return .bandwidth }
     if windowPackets >= quality.window / Packets.payload { return .window }
     return quality.isLossless ? .slowStart : .loss
+  }
+
+  /// Records that a connection over `paths`, which a cut has stalled `since` then, flows again.
+  mutating func recordStall(on paths: RoundTripPath, since: SimTime, at now: SimTime) {
+    for path in [paths.out, paths.back] {
+      congestion.recordStall(since: since, on: streams[Int(path.index)].link, at: now)
+    }
   }
 
   /// Records that a message has been waiting `since` an earlier time, and will still wait at `end`.

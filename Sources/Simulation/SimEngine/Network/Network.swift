@@ -155,7 +155,7 @@ public struct Network: Sendable {
       ready = now + wait
     }
     var arrival =
-      departure(of: bytes, onStream: i, readyAt: ready, at: now) + sampleDelay(ofStream: i)
+      departure(of: bytes, onStream: i, readyAt: ready, at: now) + sampleDelay(ofStream: i, at: now)
     if links[link].lossPartsPerMillion + streams[i].extraLoss > 0 {
       guard let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now) else { return .lost }
       congestion.record(wait, by: .loss, on: link, at: now)
@@ -241,14 +241,25 @@ public struct Network: Sendable {
         length, by: lossPartsPerMillion(ofStream: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))
     }
-    return .arrives(at: departure + sampleDelay(ofStream: i))
+    return .arrives(at: departure + sampleDelay(ofStream: i, at: now))
   }
 
   /// Samples the one-way delay of the next packet of stream `i`, without queueing or loss.
-  mutating func sampleDelay(ofStream i: Int) -> SimDuration {
+  mutating func sampleDelay(ofStream i: Int, at now: SimTime) -> SimDuration {
     let link = streams[i].link
     let median =
       streams[i].isWithinZone ? withinZone[streams[i].source.region] : links[link].oneWay
+    let delay = sampleDelay(ofStream: i, around: median)
+    if delay - median >= .milliseconds(1) {
+      congestion.recordLatePacket(delay - median, on: link, until: now + delay, at: now)
+    }
+    return delay
+  }
+
+  @inline(__always) private mutating func sampleDelay(ofStream i: Int, around median: SimDuration)
+    -> SimDuration
+  {
+    let link = streams[i].link
     let multiplier: Int64
     if let constant = links[link].jitter.constant {
       if links[link].spread > .zero { return sampleUniformDelay(ofStream: i, around: median) }

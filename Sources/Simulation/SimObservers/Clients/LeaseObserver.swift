@@ -24,6 +24,7 @@ struct LeaseObserver: Sendable {
   ) {
     switch observation {
     case .renewed(let lease, let ttl): leases[lease] = (ttl, engine.now)
+    case .obstructed: break
     case .revoked(let lease, let keyCount, let member):
       let cluster = engine.cluster(of: member)
       if clusters.contains(cluster) {

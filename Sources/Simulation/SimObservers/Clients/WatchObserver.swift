@@ -58,6 +58,8 @@ struct WatchObserver: Sendable {
   /// The watchers. The checker is nil until a watcher has started, and while it is lost.
   private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
     []
+  /// The member that each watcher uses, and when it confirmed the watch.
+  private var connections: [(member: MemberIndex, since: SimTime)] = []
   private var tallies: [WatchMeasurements] = []
   /// The changes of each cluster that has watchers.
   private var logs: IndexedTable<ClusterID, ChangeLog?>
@@ -184,6 +186,8 @@ struct WatchObserver: Sendable {
     _ clients: inout ClientMetrics, into results: inout RunRecords
   ) {
     if case .created(let load, let range) = observation {
+      let first = context.engine.groups[context.loads[load].cluster].firstMember
+      connections.append((first, .zero))
       return watchers.append((load, range, tallyIndex(of: context.loads[load]) ?? 0, nil))
     }
     let (load, tally) = (watchers[watcher].load, watchers[watcher].tally)
@@ -196,7 +200,9 @@ struct WatchObserver: Sendable {
       let wantsPrevious = context.loads[load].plan.shape.wantsPrevious
       watchers[watcher].checker = WatchChecker(
         watchers[watcher].range, from: revision, wantsPrevious: wantsPrevious, in: log)
-    case .connected: watchers[watcher].checker?.resume()
+    case .connected(let member):
+      watchers[watcher].checker?.resume()
+      connections[watcher] = (member, context.now)
     case .stopped: watchers[watcher].checker = nil
     case .resumed: tallies[tally].resumes += 1
     case .received(let events, let member, let sent):
@@ -206,8 +212,9 @@ struct WatchObserver: Sendable {
         for change in changes(of: event.key, at: event.revision, in: cluster, context.engine) {
           recordDelay(of: change, to: watcher, until: context.now, context.engine)
         }
+        connections[watcher].member = member
         recordStages(
-          event.revision, in: log, of: watcher, from: member, sent, context.engine, &clients)
+          event.revision, in: log, of: watcher, sent: sent, until: context.now, context, &clients)
       }
     case .progress(let revision):
       if isMeasuring { tallies[tally].progress += 1 }
@@ -229,22 +236,28 @@ struct WatchObserver: Sendable {
   }
 
   /// Records the stages of the way from a local writer to `watcher`, for the change at `revision`.
+  /// An event that the watcher has not received has no time at which it was `sent`.
   private mutating func recordStages(
-    _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
-    _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
+    _ revision: Revision, in log: ChangeLog, of watcher: Int, sent: SimTime?, until end: SimTime,
+    _ context: ClientContext, _ clients: inout ClientMetrics
   ) {
     guard let origin = log.origin(of: revision), let writer = origin.writer,
-      origin.intended >= engine.measuredFrom
+      origin.intended >= context.engine.measuredFrom
     else { return }
     let (load, commit) = (watchers[watcher].load, origin.commit)
-    let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
+    let (member, connectedAt) = connections[watcher]
+    let applied =
+      log.applied(revision, by: context.engine.position(of: member))
+      ?? (sent == nil ? end : commit.committed)
     let parts = LatencySplit.parts(
-      of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
-    )
-    clients.recordWatchEvent(of: load, parts, due: origin.intended, at: engine.now, commit)
+      of: origin, applied: applied, sent: sent ?? end, server: context.engine.members[member].id,
+      until: end)
+    let event = ClientMetrics.WatchEventRecord(
+      watcher: load, member: member, connectedAt: connectedAt, parts: parts, end: end)
+    clients.record(event, of: origin, writer: writer, context)
     let route = WriteToWatcherPath(
       watcher: load, writer: writer.load, writeMember: writer.member,
-      leader: engine.groups[engine.cluster(of: member)].member(of: commit.leader),
+      leader: context.engine.groups[context.engine.cluster(of: member)].member(of: commit.leader),
       watchMember: member)
     routes[route, default: 0] += 1
   }
@@ -266,8 +279,10 @@ struct WatchObserver: Sendable {
   /// Counts each event that has not been received by `end` with its delay so far, so that a watcher
   /// that has fallen behind does not look fast.
   private mutating func recordPendingEvents(
-    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+    at end: SimTime, _ context: ClientContext, _ clients: inout ClientMetrics,
+    into results: inout RunRecords
   ) {
+    let engine = context.engine
     for (index, watcher) in watchers.enumerated() {
       let cluster = tallies[watcher.tally].cluster
       guard let next = watcher.checker?.nextRevision, let log = logs[cluster] else { continue }
@@ -279,6 +294,8 @@ struct WatchObserver: Sendable {
         guard watcher.range.contains(key) else { continue }
         for change in changes(of: key, at: revision, in: cluster, engine) {
           recordPending(change, for: index, at: end, engine, into: &results)
+          guard end - change.start >= OutageMeter.shortestOutage else { continue }
+          recordStages(revision, in: log, of: index, sent: nil, until: end, context, &clients)
         }
       }
     }
@@ -307,9 +324,11 @@ struct WatchObserver: Sendable {
 
   /// Adds the watch metrics.
   mutating func finish(
-    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+    at end: SimTime, _ context: ClientContext, _ clients: inout ClientMetrics,
+    into results: inout RunRecords
   ) {
-    recordPendingEvents(at: end, engine, into: &results)
+    let engine = context.engine
+    recordPendingEvents(at: end, context, &clients, into: &results)
     for region in Set(tallies.map(\.region)).ordered() {
       func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
         tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }

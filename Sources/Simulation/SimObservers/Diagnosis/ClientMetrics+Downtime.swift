@@ -38,8 +38,11 @@ extension ClientMetrics {
       if known?.request != request.id { known = nil }
       let stage = known?.stage ?? context.downtimeStage(of: request, in: phases.current, clusters)
       known = (request.id, stage)
-      outages[cluster][region].meters[i].enter(
-        .init(stage: stage, member: request.member), at: now, periods)
+      var wait = DowntimeTally.Wait(stage: stage, member: request.member)
+      if stage == .slowRequests, i >= RegionOutages.firstMeterOfKinds {
+        wait.delay = delays.longestWait(of: request, since: start, context)
+      }
+      outages[cluster][region].meters[i].enter(wait, at: now, periods)
     }
   }
 }
@@ -69,7 +72,8 @@ extension ClientContext {
       other != entry && canServe(other, load, needsLeader: needsLeader)
     }
     if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
-      return leaderlessStage(of: cluster, clusters)
+      let stage = leaderlessStage(of: cluster, clusters)
+      if stage == .noQuorum || stage == .startUp || awaitsElection(request) { return stage }
     }
     if request.isWaitingForConnection, isBackingOff(request.client) { return .clientBackoff }
     if let stage = stageOfConnection(from: request.client, to: entry) { return stage }
@@ -80,9 +84,15 @@ extension ClientContext {
       let peers = engine.groups[engine.cluster(of: entry)].members
       let isPinned = clients[load.client].endpoints.members.count < peers.count
       let needsOwnLeader = needsLeader && entry == member
-      guard isPinned, peers.contains(where: { canServe($0, load, needsLeader: needsOwnLeader) })
-      else { return .unreachable }
-      let isCutOff = needsOwnLeader && leader.map { engine.reaches(entry, from: $0) } == false
+      let hasUnusedPeer = peers.contains { peer in
+        leader == nil && needsOwnLeader
+          ? canServe(peer, load, needsLeader: false) && engine.reachesQuorum(peer)
+          : canServe(peer, load, needsLeader: needsOwnLeader)
+      }
+      guard isPinned, hasUnusedPeer else { return .unreachable }
+      let isCutOff =
+        needsOwnLeader
+        && !(leader.map { engine.reaches(entry, from: $0) } ?? engine.reachesQuorum(entry))
       return isCutOff && canServe(entry, load, needsLeader: false) ? .memberCutOff : .pinnedMember
     }
     if entry != member, let path = federation?.path(from: engine.cluster(of: entry), to: cluster),
@@ -107,8 +117,21 @@ extension ClientContext {
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
   }
 
+  /// Returns whether a new leader would serve `request`. Otherwise it waits for the end of a cut.
+  private func awaitsElection(_ request: RequestSnapshot) -> Bool {
+    let cluster = engine.cluster(of: request.member)
+    if let entry = request.forwarder {
+      let path = federation?.path(from: engine.cluster(of: entry), to: cluster)
+      return path.map(engine.network.isCut) != true
+    }
+    return clients[request.load.client].endpoints.members.contains { member in
+      !engine.isCut(clients[request.load.client][member].path)
+        && (!engine.isRunning(member) || engine.reachesQuorum(member))
+    }
+  }
+
   /// Returns why the connection to a serving `member` is stalled although no partition cuts it; nil
-  /// if it is not. Packet loss counts as slow requests, whose cause is found in the links' queues.
+  /// if it is not. Packet loss counts as slow requests, which have a delay of their own.
   private func stageOfConnection(from client: ClientIndex, to member: MemberIndex) -> DowntimeStage?
   {
     let connection = clients[client][member].connection

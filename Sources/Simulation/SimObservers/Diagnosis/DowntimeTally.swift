@@ -8,6 +8,8 @@ struct DowntimeTally: Sendable {
   struct Wait: Hashable, Sendable {
     var stage: DowntimeStage
     var member: MemberIndex
+    /// What holds up the requests of the stage `slowRequests` most; nil if nothing was found.
+    var delay: RequestWait?
     /// The period of this part. That in which the outage began is set only when it is counted.
     var position: PeriodPosition = .outside
   }
@@ -20,7 +22,7 @@ struct DowntimeTally: Sendable {
   private var open: Durations = []
   private var current: (wait: Wait, since: SimTime)?
   /// The latest finished stage of the current gap, other than a pause.
-  private var latestObstacle: (stage: DowntimeStage, end: SimTime)?
+  private var latestObstacle: (stage: DowntimeStage, delay: RequestWait?, end: SimTime)?
   /// What held up the end of the latest outage; nil before the first.
   private(set) var finalStage: DowntimeStage?
 
@@ -35,7 +37,7 @@ struct DowntimeTally: Sendable {
       return
     }
     Self.add(now - since, to: previous, in: &open)
-    if previous.stage != .clientPause { latestObstacle = (previous.stage, now) }
+    if previous.stage != .clientPause { latestObstacle = (previous.stage, previous.delay, now) }
     current = (wait, now)
   }
 
@@ -44,12 +46,12 @@ struct DowntimeTally: Sendable {
   mutating func recordFailure(ofRequestSentAt sent: SimTime, now: SimTime) {
     guard case (var cause, let since)? = current else { return }
     if cause.stage == .clientPause {
-      cause.stage = latestObstacle?.stage ?? .slowRequests
+      (cause.stage, cause.delay) = (latestObstacle?.stage ?? .slowRequests, latestObstacle?.delay)
     } else if cause.stage == .slowRequests, let latestObstacle,
       latestObstacle.stage != .slowRequests, sent < latestObstacle.end
     {
       // The request was not slow. It did not survive the trouble that it had met.
-      cause.stage = .lostRequest
+      (cause.stage, cause.delay) = (.lostRequest, nil)
     }
     let pauses = open.filter { $0.wait.stage == .clientPause }.reduce(.zero) { $0 + $1.time }
     open.removeAll { $0.wait.stage == .clientPause }
@@ -76,7 +78,9 @@ struct DowntimeTally: Sendable {
     }
     // Clients pass through these stages with each request, whatever else they wait for.
     let isBrief = [.clientPause, .slowRequests, .lostRequest, .clientTimeout].contains(last.stage)
-    finalStage = isBrief ? open.max { $0.time < $1.time }?.wait.stage : last.stage
+    var stages = TimeByCause<DowntimeStage>()
+    for (wait, time) in open { stages.add(time, to: wait.stage) }
+    finalStage = isBrief ? stages.largest : last.stage
     discard()
   }
 

@@ -71,6 +71,9 @@ struct FailureDiagnosis: Sendable {
       let isHandingOver = hasTransferee ?? metrics.isTransferring(cluster)
       for member in context.engine.groups[cluster].members {
         var stage = context.trouble(of: member, under: leader) ?? common
+        if stage == common, let common, context.isCutOff(member, whileOthersHave: common) {
+          stage = .memberCutOff
+        }
         switch stage {
         case nil where isHandingOver, .detection where isHandingOver: stage = .handover
         case .unknownLeader where isHandingOver || isInHandover(member): stage = .handover
@@ -107,6 +110,17 @@ struct FailureDiagnosis: Sendable {
     guard let stage else { return }
     if troubles[member].count == Self.historyLength { troubles[member].removeFirst() }
     troubles[member].append(Trouble(stage: stage, from: now, period: period))
+  }
+
+  /// Returns for how long each state has kept `member` from serving between two times.
+  func troubles(of member: MemberIndex, from start: SimTime, to end: SimTime)
+    -> TimeByCause<DowntimeStage>
+  {
+    var times = TimeByCause<DowntimeStage>()
+    for trouble in troubles[member] where trouble.until > start && trouble.from < end {
+      times.add(min(trouble.until, end) - max(trouble.from, start), to: trouble.stage)
+    }
+    return times
   }
 
   /// Counts a `request` of `part` that has failed at `end`.
@@ -195,11 +209,18 @@ struct FailureDiagnosis: Sendable {
 
 extension ClientContext {
   /// Returns why `member` cannot serve requests, apart from a missing `leader`; nil if it can.
-  fileprivate func trouble(of member: MemberIndex, under leader: MemberIndex?) -> DowntimeStage? {
+  func trouble(of member: MemberIndex, under leader: MemberIndex?) -> DowntimeStage? {
     guard engine.isRunning(member) else { return .memberDown }
     if engine.runtimes[member].isDraining { return .gracefulStop }
     if engine.members[member].backendHeldUntil > now { return .backendBlocked }
     return leader.flatMap { stage(of: member, under: $0) }
+  }
+
+  /// Returns whether `member` cannot take part in the election whose `stage` others are in. It then
+  /// waits for the cut, whatever they elect.
+  func isCutOff(_ member: MemberIndex, whileOthersHave stage: DowntimeStage) -> Bool {
+    stage != .noQuorum && stage != .startUp && engine.isRunning(member)
+      && !engine.reachesQuorum(member)
   }
 }
 

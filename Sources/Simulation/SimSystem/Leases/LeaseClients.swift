@@ -235,6 +235,7 @@ struct LeaseClients: ClientKind {
         send(.keepAlive, from: holder, &context)
         let obstacle = obstacle(of: holder, context)
         holders[holder].obstacles.append(obstacle)
+        context.emit(.lease(.obstructed(load, obstacle)))
       } else if holders[holder].stream == nil {
         holders[holder].stream = context.openStream(of: holders[holder].client)
       }

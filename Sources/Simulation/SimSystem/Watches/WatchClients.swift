@@ -232,7 +232,7 @@ struct WatchClients: ClientKind {
         clients[client].isResuming = true
       }
       clients[client].relistingSince = nil
-      return pass(.connected, to: client, &context)
+      return pass(.connected(member), to: client, &context)
     }
     if response.isCanceled {
       guard response.compactRevision > Revision(0) else { return }
