@@ -14,10 +14,16 @@ struct LatencyCauses {
   }
   /// The requests whose waits are given: those around the p99 or the median, or all.
   private var statistic: Statistic {
-    if row == .watchLongest || row.measured?.isTail == true {
-      return isKubernetes && phase == .fault ? .mean : .p99
-    }
-    return phase == .normal || isKubernetes ? .mean : .p50
+    if isKubernetes, phase == .fault { return .mean }
+    if row == .watchLongest || row.measured?.isTail == true { return .p99 }
+    return phase == .normal || isKubernetes || isUsualLatency ? .mean : .p50
+  }
+
+  /// Whether a tenth of the requests were as slow as the figure before the fault. Such a median
+  /// has moved only because other requests have become slower, so its own waits explain nothing.
+  var isUsualLatency: Bool {
+    guard let metric = figure.metric, let value = figure.value else { return false }
+    return outcome.value(metric, .p90, filter: figure.filter, phase: .normal).merged ?? 0 >= value
   }
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 

@@ -102,7 +102,9 @@ package struct MeasuredCauses {
     guard found.unit == .nanoseconds, let value = figure.value, found.row.baseline != nil,
       found.row.measured?.quantity != .staleReads
     else { return false }
-    return found.total < value / 4 || figure.statistic == .p50 && found.total / 4 > value
+    guard figure.statistic == .p50, found.total / 4 > value else { return found.total < value / 4 }
+    let latency = LatencyCauses(outcome: limited(to: figure).outcome, row: found.row, figure: figure)
+    return found.row.isNormal || !found.hasOwnWaits || !latency.isUsualLatency
   }
 
   /// The sentences on the overload of etcd and of the replication.

@@ -34,16 +34,29 @@ struct WaitList {
     self.rows = rows
   }
 
+  /// The figure in nanoseconds, if the waits are within a fifth of it. Those of a percentile are
+  /// the mean of the requests around it.
+  private var figure: Int64? {
+    breakdown.figure?.value.flatMap { ($0 &- breakdown.total).magnitude <= $0 / 5 ? $0 : nil }
+  }
+
+  /// The time of each row, scaled to the figure.
+  var times: [Int64] {
+    let total = figure ?? breakdown.total
+    var times = rows.map { Int64(clamping: Int128($0.time) * Int128(total) / Int128(breakdown.total)) }
+    times[times.count - 1] &+= times.reduce(total, &-)
+    return times
+  }
+
   /// Returns the list. Beneath a sentence that has the total, it needs no title.
   func blocks(in frame: ReportFrame, hasTitle: Bool) -> [ReportBlock] {
     let isCompared = breakdown.usualTotal != nil
-    let times = Self.texts(rows.map(\.time), in: frame)
+    let times = Self.texts(self.times, in: frame)
     let before = Self.texts(rows.map(\.before), in: frame)
     let shown = rows.indices.filter { times[$0] != "-" || isCompared && before[$0] != "-" }
     let usual = breakdown.usualTotal.map { ", and before \(PlainNumber.duration($0))" } ?? ""
-    let isFigure = breakdown.total == breakdown.figure?.value && !isCompared
     let title: [ReportBlock] =
-      hasTitle || !isFigure ? [.paragraph("\(breakdown.title)\(usual):")] : []
+      hasTitle || figure == nil ? [.paragraph("\(breakdown.title)\(usual):")] : []
     guard frame.draws else {
       let items = shown.map { index in
         let earlier = isCompared && before[index] != "-" ? " (before \(before[index]))" : ""

@@ -227,8 +227,10 @@ struct LagDiagnosis: Sendable {
     case .listing where setup.strategy.carrier != .list: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
-      // Nothing waits in the connection, so the server has lost the stream.
-      return .deadStream
+      // Nothing waits in the connection or has just left it, so the server has lost the stream.
+      let watch = transport.network.state(of: ClusterConnection(.watch, from: to, to: from), engine)
+      return now - (watch?.lastResumption ?? .zero) > ReplicationMonitor.convergedLag
+        ? .deadStream : nil
     case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
     }

@@ -39,7 +39,11 @@ extension ClientMetrics {
       let stage = known?.stage ?? context.downtimeStage(of: request, in: phases.current, clusters)
       known = (request.id, stage)
       var wait = DowntimeTally.Wait(stage: stage, member: request.member)
-      if stage == .slowRequests, i >= RegionOutages.firstMeterOfKinds {
+      // A keepalive stream has no timeout, and repeats what was lost.
+      if request.kind == .lease, stage == .clientTimeout || stage == .lostRequest {
+        wait.stage = .slowRequests
+      }
+      if wait.stage == .slowRequests, i >= RegionOutages.firstMeterOfKinds {
         wait.delay = delays.longestWait(of: request, since: start, context)
       }
       outages[cluster][region].meters[i].enter(wait, at: now, periods)

@@ -47,11 +47,11 @@ struct DowntimeTally: Sendable {
     guard case (var cause, let since)? = current else { return }
     if cause.stage == .clientPause {
       (cause.stage, cause.delay) = (latestObstacle?.stage ?? .slowRequests, latestObstacle?.delay)
-    } else if cause.stage == .slowRequests, let latestObstacle,
+    } else if cause.stage == .slowRequests, cause.delay == nil, let latestObstacle,
       latestObstacle.stage != .slowRequests, sent < latestObstacle.end
     {
       // The request was not slow. It did not survive the trouble that it had met.
-      (cause.stage, cause.delay) = (.lostRequest, nil)
+      cause.stage = .lostRequest
     }
     let pauses = open.filter { $0.wait.stage == .clientPause }.reduce(.zero) { $0 + $1.time }
     open.removeAll { $0.wait.stage == .clientPause }
