@@ -89,6 +89,8 @@ public struct ObjectHistory: Equatable, Sendable {
     public var lostTo: String?
     /// Why the answer is stale, as the name of a `LagCause` or a `Blocker`; nil if it is not.
     public var cause: String?
+    /// Whether its member still waited for TCP to retransmit after a cut when it was sent.
+    package var awaitsRetransmission: Bool?
 
     public init(step: Int, action: ObjectAction, origin: String, value: String?) {
       (self.step, self.action, self.origin, self.value) = (step, action, origin, value)

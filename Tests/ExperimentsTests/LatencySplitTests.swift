@@ -53,7 +53,8 @@ final class LatencySplitTests: XCTestCase {
       let finished =
         operation.intended + SimDuration(nanoseconds: Int64(draws.below(1_000_000_000)))
       let parts = LatencySplit.parts(
-        of: operation, server: MemberID(1 + draws.below(3)), until: finished)
+        of: operation, from: operation.intended, server: MemberID(1 + draws.below(3)),
+        until: finished)
       XCTAssertEqual(
         parts.reduce(0, +), (finished - operation.intended).nanoseconds, "round \(round)")
       XCTAssertTrue(parts.allSatisfy { $0 >= 0 }, "round \(round)")
@@ -64,7 +65,7 @@ final class LatencySplitTests: XCTestCase {
     var parts = [Int64](repeating: 0, count: LatencyPart.allCases.count)
     for latency in [Int64](repeating: 10, count: 99) + [1_000] {
       parts[LatencyPart.replication.rawValue] = latency
-      histogram.record(parts, latency: latency)
+      histogram.record(parts, TimeByCause(), latency: latency)
     }
     XCTAssertEqual(histogram.mean(from: 0, to: 1_000_000)?.latency, (990 + 1_000) / 100)
     XCTAssertEqual(histogram.mean(from: 0, to: 990_000)?.latency, 10)

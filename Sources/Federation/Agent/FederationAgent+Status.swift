@@ -109,6 +109,11 @@ extension FederationAgent {
     hub?.pushes?.hasCallInFlight(to: target, sentBefore: time) ?? false
   }
 
+  /// Returns the number of unanswered calls of this hub to `target`.
+  package func callCount(to target: ClusterID) -> Int {
+    hub?.pushes?.targetsInFlight.count { $0 == target } ?? 0
+  }
+
   /// Returns whether most unanswered calls of this hub are to targets that `isIncluded` picks.
   package func mostlyAwaitsCalls(to isIncluded: (ClusterID) -> Bool) -> Bool {
     let targets = hub?.pushes?.targetsInFlight ?? []

@@ -67,6 +67,7 @@ extension FigureReader {
     card.callOutages = callOutages
     card[.callsFailedInOutage] = shareOfFailedCalls(in: card.callOutages)
     card[.leasesLost] = total(.leasesLost)
+    card[.leaseBlocks] = total(.leaseAbandoned)
     card[.stepsFailed] = total(.stepsFailed)
     card[.catchUp] = catchUp
     card[.deployBlocked] = total(.deployBlocked)

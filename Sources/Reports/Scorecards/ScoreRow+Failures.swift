@@ -15,7 +15,7 @@ extension ScoreRow {
     .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun, .headroom, .lostWrites,
     .dataLossWindow, .lostUpdates, .lagLongest, .lagAmongOthers, .drift, .clusterFaultDowntime,
     .clusterFaultDeployBlocked, .strandedWrites, .regionsNotRecovered, .changesNotCopied,
-    .emptyLookups,
+    .emptyLookups, .leaseBlocks,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -45,6 +45,10 @@ extension ScoreRow {
   package static let leasesLost: ScoreRow = ScoreRow(
     "leasesLost", .count, "leases lost", "number of lost leases", harm: .aboveZero
   ) { "\($0.counted("lease expires", "leases expire")) while in use" }
+  package static let leaseBlocks: ScoreRow = ScoreRow(
+    "leaseBlocks", .nanoseconds, "dead holder's lease, longest",
+    "time for which a dead holder's lease blocks others", harm: .aboveZero
+  ) { "a dead holder's lease blocks others for \($0.value) after its last renewal" }
   package static let requestsFailed: ScoreRow = ScoreRow(
     "requestsFailed", .partsPerMillion, "API requests failed, whole run",
     "share of failed API requests", harm: .aboveZero, main: .apiDowntime,

@@ -20,7 +20,7 @@ extension ScoreRow {
     (.nodesUnmanaged, 0.05), (.rolloutInFault, 0.005), (.rollout, 0.005), (.catchUp, 0.0002),
     (.doubleRun, 0.002), (.lagLongest, 0.002), (.lagAmongOthers, 0.002), (.watchLongest, 0.001),
     (.drift, 0.001), (.regionsNotRecovered, 4), (.regionsDown, 1), (.dataLossWindow, 0.001),
-    (.changesNotCopied, 2), (.emptyLookups, 1),
+    (.changesNotCopied, 2), (.emptyLookups, 1), (.leaseBlocks, 0.01),
   ]
 
   private static func derivedWeights(isTail: Bool) -> [(row: ScoreRow, weight: Double)] {

@@ -59,6 +59,9 @@ extension ObjectHistory.Request: ResultFileObject {
       .stored("error", \.error, text),
       .stored("lostTo", \.lostTo, text.described("The value to which a put has lost a conflict.")),
       .omittedIfNil("cause", \.cause, .string.described("Why the answer is stale.")),
+      .omittedIfNil(
+        "awaitsRetransmission", \.awaitsRetransmission,
+        .boolean.described("Whether its member still waited for TCP to retransmit after a cut.")),
     ]
   }
 }

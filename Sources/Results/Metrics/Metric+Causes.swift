@@ -1,7 +1,7 @@
 extension Metric {
   /// The metrics that say why a harm lasted and whether it ended, in the order of all output.
   static let causeMetrics: [Metric] = [
-    .unrecovered, .stillBlockedBy, .callDowntimeBy, .callDowntimeOverlap, .callLeg,
+    .unrecovered, .stillBlockedBy, .callDowntimeBy, .callDowntimeOverlap, .callLeg, .callsServedIn,
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
@@ -41,6 +41,11 @@ extension Metric {
     meaning: "Mean time of an attempt before the first fault, by `kind`: the users' round trip to "
       + "the cluster (entry), that to a service in the region `to` (hop), or a database's wait "
       + "for its replicas (commit). A result's phases have it in and after the fault.")
+  public static let callsServedIn: Metric = Metric(
+    .scalar, "client.call.servedIn", "calls by serving region", .count, .neither,
+    [.region, .load, .service, .to], needs: [.calls],
+    meaning: "Number of attempts before the first fault that went to an endpoint of the called "
+      + "service in the region `to`.")
   public static let keepAliveTimeouts: Metric = Metric(
     .scalar, "client.keepAliveTimeouts", "keepalive timeouts", .count, .lower, [.region],
     meaning: "Number of connections to etcd members that clients closed after `load.keepAlive`.")

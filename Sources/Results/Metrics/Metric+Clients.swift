@@ -7,7 +7,7 @@ extension Metric {
     .okRate, .writeRate, .outage, .unserved, .downtimeStage, .absent, .unavailable, .resolveWrong,
     .resolveWrongFor, .resolveEmpty, .resolveMissed,
     .resolveLocalRatio, .callsToDead, .callsToDeadFor, .leasesGranted,
-    .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leasesPending,
+    .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leaseAbandoned, .leasesPending,
     .watchEventsPending, .watchEvents, .watchRelists, .watchResumes, .watchProgress,
   ]
 
@@ -217,6 +217,11 @@ extension Metric {
     [.cluster, .kind], needs: [.leases],
     meaning: "Time from the end of a lease's TTL until the lease was revoked, or until the end of "
       + "the run. The label `kind` is the cause: leaderChange or revocationQueue.")
+  public static let leaseAbandoned: Metric = Metric(
+    .distribution, "client.lease.abandoned", "dead holder's lease", .duration, .lower,
+    [.cluster, .kind], needs: [.leases],
+    meaning: "The client.lease.expiry of the leases whose holders have died. `kind` is "
+      + "leaderChange if a new leader has started the TTL again, and otherwise ttl.")
   public static let leasesPending = Metric(
     .scalar, "client.lease.pending", "expired leases pending", .count, .lower, [.cluster],
     needs: [.leases],

@@ -42,7 +42,7 @@ package struct Advice: Sendable {
 
   /// Returns the rows of interest: the harms, or else the latencies and the rollout.
   package static func concerns(of card: Scorecard) -> [ScoreRow] {
-    let normal: [ScoreRow] = ScoreRow.latencies + [.writeTail, .rollout, .lagMedian]
+    let normal: [ScoreRow] = ScoreRow.latencies + [.writeTail, .callTail, .rollout, .lagMedian]
     return card.harms.isEmpty ? normal.filter { card[$0] != nil } : card.harms
   }
 

@@ -19,6 +19,8 @@ struct BlamedSettings {
     .outOfServiceAfter: "1s", .failoverTime: "0s", .promoteAfter: "1s", .replicationLag: "0s",
     .nameTTL: "0s", .nodeStart: "0s", .maxNodesPerZone: "20", .maxReplicas: "40",
     .targetUtilization: "10%", .podRate: "1000/s", .exports: "500/s",
+    .jitter: "none", .hubWrites: "5000/s", .agentWrites: "5000/s", .requestTimeout: "1s",
+    .electAtHub: "false", .leaseTTL: "2m",
   ]
 
   private let design: RandomDesign
@@ -89,12 +91,13 @@ struct BlamedSettings {
   private func size(of found: Breakdown, _ figure: ScoreFigure, in other: MeasuredCauses) -> Double
   {
     let outcome = other.outcome
-    if found.unit == .partsPerMillion { return Double(outcome.value(.syncLag, .mean).merged ?? 0) }
     if found.unit == .count { return Double(other.breakdown(of: found.row, figure)?.total ?? 0) }
     guard let metric = figure.metric else { return Double(other.card[found.row]?.value ?? 0) }
     switch found.row {
     case .callDowntime, .podsMissingFor, .apiDowntime:
       return Double(outcome.runs[0].number(metric, figure.filter) ?? 0)
+    case .lagLongest, .lagAmongOthers:
+      return Double(other.breakdown(of: found.row, figure)?.total ?? 0)
     case .deployBlocked, .deployPartlyBlocked, .rollout, .rolloutInFault:
       return Double(other.card[found.row].map { $0.value ?? .max } ?? 0)
     default:

@@ -27,9 +27,22 @@ struct CauseEvidence {
           "The parts of \(found.row) do not add up.\(context)")
       }
     }
+    for found in causes.allBreakdowns where found.hasOwnWaits { checkSum(of: found, context) }
     for case (let row, let cause?) in named {
       XCTAssertTrue(supports(cause.kind, in: row), "\(row): \(cause.text)\(context)")
     }
+  }
+
+  /// Requires that the printed rows of `found` add up to the total that stands above them. The
+  /// waits of a downtime or a longest lag must be the scorecard's figure without any scaling.
+  private func checkSum(of found: Breakdown, _ context: String) {
+    let (list, figure) = (WaitList(found, in: outcome), found.figure?.value ?? 0)
+    XCTAssertTrue(
+      [figure, found.total].contains(list.times.reduce(0, +)), "\(found.row)\(context)")
+    XCTAssertTrue(list.times.allSatisfy { $0 >= 0 }, "\(found.row)\(context)")
+    guard [.apiDowntime, .lagLongest, .lagAmongOthers].contains(found.row) else { return }
+    XCTAssertEqual(
+      Double(found.total), Double(figure), accuracy: Double(figure) / 100, "\(found.row)\(context)")
   }
 
   /// Returns whether the scenario has a fault of one of these `kinds` in the period of `row`.
@@ -66,6 +79,8 @@ struct CauseEvidence {
     case .latency(.serving): design.text.contains(/processing|Range/)
     case .latency, .apiServerTrip, .leg, .lookups: has(.wanBytes) || has(.zoneBytes)
     case .conflicts: has(.conflicts)
+    case .renewal: design.text.contains("operation: lease") && hasFault("kind", in: row)
+    case .networkDelay: !design.text.contains("jitter: none")
     case .lag(.outage): hasFault("regionLoss", "partition", in: row) || has(.leaderless)
     case .lag(.quota), .quota: has(.alarms)
     case .lag: outcome.hasData(.syncLag)

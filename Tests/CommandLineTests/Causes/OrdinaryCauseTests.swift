@@ -69,7 +69,10 @@ final class OrdinaryCauseTests: XCTestCase {
       """
     let rows: [(loads: String, events: String, right: String, wrong: String)] = [
       (puts, crash, "gRPC's backoff", "streams"),
-      ("\(puts), \(holders)", restart, "a graceful stop 7 s", "election"),
+      (
+        "\(puts), \(holders)", restart, "a stopping member that waits for its open streams",
+        "election"
+      ),
       (holders, pause, "renewals that wait for an unresponsive leader", "backoff"),
       (holders, pause, "No keepalive succeeds", "slow responses"),
       ("\(puts), \(watcher)", "", "watchers that read events too slowly", "relist"),

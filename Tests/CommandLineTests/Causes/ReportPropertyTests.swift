@@ -39,6 +39,16 @@ final class ReportPropertyTests: XCTestCase {
     }
   }
 
+  func testBlamedSettingsOfLeasesAndHubsMatter() throws {
+    try LongRun.require()
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 6, long: 150)) {
+      var draws = Draws(seed: seed, .operations, 6)
+      let design = RandomDesign(leasesOrHub: &draws)
+      let context = "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)"
+      try BlamedSettings(in: design, design.outcome(), context).check()
+    }
+  }
+
   private func checkApplications(part: UInt64) throws {
     try LongRun.require()
     for seed in Seeds.range(LongRun.choose(quick: 1, sample: 2, long: 100)) {

@@ -103,6 +103,36 @@ struct RandomDesign {
       """
   }
 
+  /// Draws lease holders beside writers, or a hub preset with a low rate, and one ordinary fault.
+  init(leasesOrHub draws: inout Draws) {
+    seed = UInt64(draws.int(in: 1...1_000))
+    let (home, region) = ("'\(Self.regions[0])'", "'\(draws.pick(Self.regions))'")
+    let hasHub = !draws.oneIn(3)
+    duration = hasHub ? 120 : 70
+    let group = hasHub ? ", group: \(region)" : ""
+    let kind = draws.pick([
+      "crash, target: leader\(group)", "pause, target: leader\(group)",
+      "slowDisk, target: \(region)\(group), extra: 300ms", "partition, isolate: \(region)",
+      "regionLoss, region: \(region)",
+      "linkLoss, between: [\(home), '\(Self.regions[2])'], loss: 20%",
+    ])
+    faults = ["{ at: 20s, for: \(draws.int(in: 5...30))s, kind: \(kind) }"]
+    let preset = draws.pick(["karmada-push", "karmada-pull", "ocm", "clusternet", "kubefed"])
+    let hub = """
+      groups: [{ name: local, perRegion: 3 }]
+      federation: { preset: \(preset) }
+      load: [{ from: \(home), arrivals: { poisson: \(draws.pick(["0.5", "1", "2"]))/s } }]
+      """
+    let policy = draws.pick(["nearest", "roundRobin"])
+    let leases = """
+      groups: [{ name: etcd, members: \(Self.members(&draws)), leader: \(home) }]
+      load:
+        - { from: everywhere, members: \(policy), timeout: 3s, arrivals: { poisson: 5/s } }
+        - { from: \(home), members: \(policy), operation: lease, clients: 10, lease: { ttl: 15s } }
+      """
+    design = hasHub ? hub : leases
+  }
+
   private static func mesh(_ draws: inout Draws) -> String {
     let system = draws.pick([
       "preset: clustermesh", "preset: linkerd", "preset: lighthouse, hub: '\(regions[2])'",

@@ -44,6 +44,20 @@ final class TraceDrawingTests: XCTestCase {
     }
   }
 
+  func testAForwardedWriteThatACutHoldsWaitsForTCP() throws {
+    let text = """
+      duration: 9s
+      regions: [{ name: home, rtt: { far: 100ms } }, far]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: hubPull, hub: home }
+      load: [{ from: far, arrivals: { poisson: 20/s }, operation: put }]
+      faults: [{ at: 3s, for: 1500ms, kind: partition, isolate: far }]
+      """
+    let trace = try XCTUnwrap(PrintedTrace.of(text, ["--follow", "write", "--at", "3050ms"]))
+    XCTAssertTrue(trace.awaited.contains { $0.kind == "retransmissionWait" })
+    XCTAssertTrue(trace.conclusion.contains("TCP to retransmit"), trace.conclusion)
+  }
+
   func testARequestWithoutAConnectionIsShownAsWaiting() throws {
     for (length, fails) in [("500ms", false), ("4s", true)] {
       let crash = "{ at: 3s, for: \(length), kind: crash, target: near }"

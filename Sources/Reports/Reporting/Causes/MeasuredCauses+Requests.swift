@@ -129,7 +129,7 @@ extension MeasuredCauses {
       }
       let known = causes.parts(of: waits)
       let rest = own.reduce(0) { $0 &+ $1.scalar } &- known.sum
-      return (known + [Breakdown.Part(stage.title, cause, rest)]).map { (stage, $0) }
+      return (known + [Breakdown.Part(cause.text, cause, rest)]).map { (stage, $0) }
     }
   }
 

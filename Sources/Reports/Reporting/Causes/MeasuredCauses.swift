@@ -84,6 +84,11 @@ package struct MeasuredCauses {
       from: allBreakdowns.first { $0.row == row && $0.figure == figure }, for: row, figure)
   }
 
+  /// Returns the waits that add up to the stated figure of `row`; nil if it has none.
+  func waits(of row: ScoreRow) -> Breakdown? {
+    card.stated(row).flatMap { breakdown(of: row, $0) }.flatMap { $0.hasOwnWaits ? $0 : nil }
+  }
+
   /// Returns the words for the main cause of another `figure` of `row` than the one that is stated.
   func reason(for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
     figure.value == nil ? nil : reason(from: breakdown(of: row, figure), for: row, figure)
@@ -103,7 +108,8 @@ package struct MeasuredCauses {
       found.row.measured?.quantity != .staleReads
     else { return false }
     guard figure.statistic == .p50, found.total / 4 > value else { return found.total < value / 4 }
-    let latency = LatencyCauses(outcome: limited(to: figure).outcome, row: found.row, figure: figure)
+    let latency = LatencyCauses(
+      outcome: limited(to: figure).outcome, row: found.row, figure: figure)
     return found.row.isNormal || !found.hasOwnWaits || !latency.isUsualLatency
   }
 
@@ -114,12 +120,7 @@ package struct MeasuredCauses {
 
   private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
 
-  private var events: MeasuredEvents {
-    MeasuredEvents(
-      outcome: outcome, card: card,
-      isDiskAtFault: outcome.faults.count + outcome.steps.count == 1
-        || breakdowns.contains { $0.cause.setting == .faultDiskDelay })
-  }
+  private var events: MeasuredEvents { MeasuredEvents(outcome: outcome, card: card) }
 
   /// Returns one sentence for each cause, the most serious first. The causes of the `explained`
   /// rows have been given already.
@@ -176,6 +177,7 @@ package struct MeasuredCauses {
     case .dataLoss: data.breakdown
     case .changesNotCopied: uncopiedChanges(figure)
     case .emptyLookups: emptyLookups(figure)
+    case .leasesLost: outcome.lostLeases(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil

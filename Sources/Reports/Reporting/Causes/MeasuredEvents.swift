@@ -8,8 +8,6 @@ import FedsimText
 struct MeasuredEvents {
   @Indirect var outcome: Outcome
   let card: Scorecard
-  /// Whether a disk that a fault has slowed down is the main cause of a harm, or the only fault.
-  let isDiskAtFault: Bool
 
   /// Returns a scalar in the worst seed.
   private func worst(_ metric: Metric, _ filter: Labels = .none) -> Int64 {
@@ -35,13 +33,8 @@ struct MeasuredEvents {
     if card.isUnended(.apiDowntime) { found += outcome.remainingAlarm }
     found += outcome.returningAlarm + outcome.lateConnections
     let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
-    if outcome.settings[.faultDiskDelay] != nil {
-      if stall >= 100_000_000, isDiskAtFault, harms.contains(where: { $0.baseline == nil }) {
-        found.append(
-          "The slowed-down disk needs up to \(PlainNumber.duration(stall)) for one fsync.")
-      }
-    } else if elections > 0, let timeout = outcome.duration(ofSetting: .electionTimeout),
-      stall >= timeout
+    if outcome.settings[.faultDiskDelay] == nil, elections > 0,
+      stall >= outcome.duration(ofSetting: .electionTimeout) ?? .max
     {
       let disk = RootCause(
         .latency(.leaderDisk), "The disk stalls for up to \(PlainNumber.duration(stall))", .disk)
@@ -58,7 +51,7 @@ struct MeasuredEvents {
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
-    if row == .leasesLost { return outcome.reasonForLostLeases() }
+    if row == .leaseBlocks { return card[row].flatMap(outcome.reasonForBlockingLease) }
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
@@ -115,6 +108,9 @@ struct MeasuredEvents {
     else { return nil }
     let stalls = outcome.histogram(.retransmissionWait, filter: figure.place)
     if measured.isTail, stalls.max >= time / 2 { return .retransmission }
+    if outcome.faults.isEmpty, outcome.duration(ofSetting: .stepTime) ?? 0 >= time / 2 {
+      return StageCauses(in: outcome).cause(of: .backendBlocked, [])
+    }
     let scope = CauseScope(
       measured.period, cluster: figure.filter[.cluster], region: figure.filter[.region], in: outcome
     )
@@ -149,11 +145,6 @@ struct MeasuredEvents {
     var found =
       [rollout, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
-    if harms.contains(.leasesLost), !explained.contains(.leasesLost),
-      let why = reason(for: .leasesLost)
-    {
-      found.append("The leases expire \(why.detailed).")
-    }
     found += neededReplicas
     guard outcome.hasData(.nodesTotal), !harms.isEmpty else { return found }
     let counts: [(Metric, String)] = [

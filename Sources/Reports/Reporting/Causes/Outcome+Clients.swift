@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimScorecards
 import FedsimStatistics
 import FedsimText
 
@@ -54,20 +55,27 @@ extension Outcome {
     ]
   }
 
-  /// Returns the main cause for which holders have lost leases, and a second one that accounts
-  /// for a third of them. Results before 0.8 have recorded none.
-  func reasonForLostLeases() -> Reason {
-    func count(_ obstacle: RenewalObstacle) -> Int64 {
-      total(.leasesLostBy, filter: Labels(.kind, obstacle.rawValue))
+  /// Returns why the lease of `figure` has outlived its holder; nil if the run has ended first.
+  func reasonForBlockingLease(_ figure: ScoreFigure) -> Reason? {
+    guard !figure.isUnrecovered else { return nil }
+    let restarted = Labels(.kind, LeaseDelay.leaderChange.rawValue)
+    let isRestarted =
+      runs[figure.worstRun].histogram(.leaseAbandoned, filter: restarted)?.max == figure.value
+    let text =
+      isRestarted
+      ? "a new leader, which starts the TTL again" : "the wait for its TTL and its revocation"
+    return Reason(RootCause(.setting(.leaseTTL), text, .leaseTTL, naming: [text]), in: self)
+  }
+
+  /// Returns the leases of `figure` by what has held up their renewal. Results before 0.8 have
+  /// recorded none.
+  func lostLeases(_ figure: ScoreFigure) -> Breakdown? {
+    let parts = runs[figure.worstRun].wholeRunRecords(.leasesLostBy).compactMap { record in
+      record.labels[.kind].flatMap(RenewalObstacle.init).map {
+        Breakdown.Part($0.text(in: self), .renewal($0), $0.text(in: self), .leaseTTL, record.scalar)
+      }
     }
-    let all = total(.leasesLostBy)
-    let ranked = RenewalObstacle.allCases.filter { count($0) > 0 }.sorted { count($0) > count($1) }
-    let second = ranked.dropFirst().prefix(1).filter { count($0) >= all / 3 }
-    let named = [ranked.first ?? .slowResponse] + second
-    let explained = named.reduce(0) { $0 &+ count($1) }
-    let degree = explained >= all - all / 10 ? "" : explained > all / 2 ? "mainly " : "partly "
-    let text = named.map { $0.text(in: self) }.joined(separator: ", and of ")
-    return Reason(RootCause(.setting(.leaseTTL), text, .leaseTTL), in: self, degree: degree)
+    return Breakdown(.leasesLost, "lost leases", unit: .count, parts)
   }
 }
 

@@ -7,8 +7,8 @@ struct ObjectFindings {
   let runs: [ObjectRun]
 
   /// For each scenario, its first read with an unexpected result, and then a request without an
-  /// answer (the last that commits, or else the first), its first stale read and its first write
-  /// that has lost a conflict. Each further cause of a stale lookup follows.
+  /// answer (the last that commits, or else the first), one that fails after a cut, its first stale
+  /// read and its first write that has lost a conflict. Each further cause of a stale lookup follows.
   var harms: [VerdictLine] {
     runs.flatMap { source in
       source.clauses.map { clause in
@@ -42,7 +42,7 @@ extension ObjectRun {
     let late = requests.filter { unansweredCommit(of: $0.request, on: $0.object) != nil }
     let kinds: [(Request) -> Bool] = [
       { unexpected.contains($0.step) }, { $0.step == late.last?.request.step },
-      { $0.sent != nil && !$0.isAnswered },
+      { $0.sent != nil && !$0.isAnswered }, { $0.awaitsRetransmission == true && !$0.isAnswered },
       { $0.condition == .stale }, { $0.lostTo != nil },
     ]
     let all = requests
@@ -122,6 +122,8 @@ extension ObjectRun {
   private func obstacle(to request: Request) -> String {
     let place = shortName(request.place)
     return switch request.condition {
+    case _ where request.awaitsRetransmission == true:
+      "its member in \(place) still waits for TCP to retransmit after the cut"
     case .noQuorum: "its member in \(place) cannot reach a quorum"
     case .noLeader: "its member in \(place) has no leader"
     case .down where request.action == .resolve: "\(place) is down"

@@ -56,7 +56,17 @@ package struct ReportSummary {
     let calm = headline.unharmed
     let more =
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
-    let found = Conclusion.abridging(harms + more.map { VerdictLine($0) })
+    let observations = headline.observations.map { clause in
+      var line = VerdictLine(clause)
+      line.need = .wanted
+      return line
+    }
+    // Without a harm, the sentence on what went well stays the first.
+    let opening = harms.isEmpty ? Array(more.prefix(1)) : []
+    let lines =
+      opening.map { VerdictLine($0) } + observations
+      + more.dropFirst(opening.count).map { VerdictLine($0) }
+    let found = Conclusion.abridging(harms + lines)
     return Conclusion(alerts: alerts, findings: found.isEmpty ? headline.findings : found)
   }
 

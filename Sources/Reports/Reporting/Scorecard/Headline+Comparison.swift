@@ -28,8 +28,27 @@ extension Headline {
       let known = kept.filter { $0.row == next.row }.flatMap(\.designs)
       if !known.contains(next.designs[0]) || next.need == .requiredWithCause { kept.append(next) }
     }
-    if let tally = seedsOfLead { distinct.insert(tally, at: 1) }
+    distinct.insert(
+      contentsOf: [seedsOfLead, leadByBackoff].compactMap(\.self), at: min(1, distinct.count))
     return distinct
+  }
+
+  /// The sentence that the winner would have no lead without the waits for TCP after a cut; nil if
+  /// it would. Those waits double with each retransmission, so they jump with the cut's length.
+  private var leadByBackoff: VerdictLine? {
+    guard let lead = ranking.leads.first else { return nil }
+    let row = lead.row.isLag ? .lagLongest : lead.row.declaration.main ?? lead.row
+    let waits = [lead.loser, ranking.winners[0]].compactMap { causes[$0].waits(of: row) }
+    guard waits.count == 2, row.isClearlyWorse(waits[0].total, than: waits[1].total) else {
+      return nil
+    }
+    let others = waits.map { $0.total &- $0.timeInBackoff }
+    guard !row.isClearlyWorse(others[0], than: others[1]) else { return nil }
+    var line = VerdictLine(
+      "that lead comes from TCP's backoff after the cut, and a slightly longer or shorter cut can "
+        + "reverse it")
+    (line.designs, line.need, line.isBeyondRows) = ([lead.loser], .required, true)
+    return line
   }
 
   /// The sentence on the seeds in which the winner leads, if those are not most of them.
@@ -249,5 +268,16 @@ extension Outcome {
   /// Whether the design has several clusters, and neither a federation nor GitOps joins them.
   var sharesNothing: Bool {
     clusters.count > 1 && !hasFederation && settings[.gitOpsTool] == nil
+  }
+}
+
+extension Breakdown {
+  /// The time in which a cut is over, but TCP has not retransmitted or connected yet.
+  fileprivate var timeInBackoff: Int64 {
+    let kinds: [CauseKind] = [
+      .blocker(.reconnecting), .stage(.clientRetransmission), .lag(.retransmissionBackoff),
+      .lag(.connectRetry),
+    ]
+    return parts.filter { kinds.contains($0.cause.kind) }.sum
   }
 }

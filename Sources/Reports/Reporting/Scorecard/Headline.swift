@@ -38,7 +38,13 @@ struct Headline {
           clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
       ]
     }
-    context = clauses.map { $0.capitalizedFirst + "." }
+    context = (clauses + observations).map { $0.capitalizedFirst + "." }
+  }
+
+  /// The clauses on a single design that answer common questions, whether or not it has a harm.
+  var observations: [String] {
+    guard outcomes.count == 1 else { return [] }
+    return [outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion].compactMap(\.self)
   }
 
   private var single: ([VerdictLine], [String]) {
@@ -55,7 +61,7 @@ struct Headline {
     var periods: [FaultPeriod] = []
     for row in harms
     where chosen.contains(row) || card.isUnended(row)
-      || [.dataLoss, .callDowntime, .leasesLost].contains(row)
+      || [.dataLoss, .callDowntime, .leasesLost, .leaseBlocks].contains(row)
     {
       for (index, claim) in statement.claims(about: row).enumerated() {
         var finding = VerdictLine(row, claim, after: findings.last?.reason)
@@ -68,6 +74,7 @@ struct Headline {
         if [.callDowntime, .leasesLost].contains(row), index == 0 {
           finding.need = .requiredWithCause
         }
+        if row == .leaseBlocks { finding.need = .wanted }
         findings.append(finding)
       }
     }

@@ -158,7 +158,14 @@ package struct Statement {
     let regions = card.regions(withDowntime: row).map(shortName)
     // Other seeds can strike other regions than the one that is counted.
     let areNamed = regions.count <= 3 && card[.regionsDown]?.value == Int64(regions.count)
-    return " (\(length)\(areNamed ? " in \(regions.listed)" : ""))"
+    let figures = card.figuresByPlace(of: row).filter { $0.value != 0 && $0.region != nil }
+    guard areNamed, Set(figures.map { row.text(of: $0.value) }).count > 1 else {
+      return " (\(length)\(areNamed ? " in \(regions.listed)" : ""))"
+    }
+    let lengths = figures.sorted { $0.value ?? 0 > $1.value ?? 0 }.map {
+      "\($0.isUnrecovered ? "at least " : "")\(row.text(of: $0.value)) in \(shortName($0.region ?? ""))"
+    }
+    return " (\(lengths.listed))"
   }
 
   /// Returns the claim about `figure`, which is the downtime of one region in `row`.

@@ -10,19 +10,18 @@ struct WaitList {
     let before: Int64
   }
 
-  private static let maxRows: Int = 4
   private static let barWidth: Int = 10
 
   private let breakdown: Breakdown
   private let rows: [Row]
 
-  init(_ breakdown: Breakdown, in outcome: Outcome) {
+  init(_ breakdown: Breakdown, in outcome: Outcome, maxRows: Int = 4) {
     self.breakdown = breakdown
     let parts = breakdown.parts
     let ranked = parts.indices.sorted { (parts[$1].growth, $0) < (parts[$0].growth, $1) }
     // A wait that is too short for a visible bar is left to the row "other".
     let visible = ranked.filter { parts[$0].amount >= breakdown.total / 100 }
-    var rows = visible.prefix(Self.maxRows).sorted().map { index in
+    var rows = visible.prefix(maxRows).sorted().map { index in
       let (part, isMain) = (parts[index], index == breakdown.main)
       let cause = isMain ? breakdown.cause : part.cause
       let words = cause == .unexplained ? "not explained" : cause.textWithSetting(in: outcome)
@@ -43,29 +42,44 @@ struct WaitList {
   /// The time of each row, scaled to the figure.
   var times: [Int64] {
     let total = figure ?? breakdown.total
-    var times = rows.map { Int64(clamping: Int128($0.time) * Int128(total) / Int128(breakdown.total)) }
+    var times = rows.map {
+      Int64(clamping: Int128($0.time) * Int128(total) / Int128(breakdown.total))
+    }
     times[times.count - 1] &+= times.reduce(total, &-)
     return times
   }
 
+  /// The figure that the rows add up to, and the same before the fault.
+  var title: String {
+    let total = Quantity.duration.plainText(figure ?? breakdown.total)
+    let usual = breakdown.usualTotal.map { ", and before \(PlainNumber.duration($0))" } ?? ""
+    return "\(breakdown.subject.capitalizedFirst) \(total)\(usual)"
+  }
+
   /// Returns the list. Beneath a sentence that has the total, it needs no title.
   func blocks(in frame: ReportFrame, hasTitle: Bool) -> [ReportBlock] {
-    let isCompared = breakdown.usualTotal != nil
-    let times = Self.texts(self.times, in: frame)
-    let before = Self.texts(rows.map(\.before), in: frame)
-    let shown = rows.indices.filter { times[$0] != "-" || isCompared && before[$0] != "-" }
-    let usual = breakdown.usualTotal.map { ", and before \(PlainNumber.duration($0))" } ?? ""
-    let title: [ReportBlock] =
-      hasTitle || figure == nil ? [.paragraph("\(breakdown.title)\(usual):")] : []
-    guard frame.draws else {
-      let items = shown.map { index in
-        let earlier = isCompared && before[index] != "-" ? " (before \(before[index]))" : ""
-        return "\(times[index])\(earlier): \(rows[index].words)"
-      }
-      return title + [.list(items)]
+    let heading: [ReportBlock] = hasTitle || figure == nil ? [.paragraph("\(title):")] : []
+    guard !frame.draws else { return heading + [.lines(lines(in: frame))] }
+    let (times, before, shown) = columns(in: frame)
+    let items = shown.map { index in
+      let earlier = before[index] != "-" ? " (before \(before[index]))" : ""
+      return "\(times[index])\(earlier): \(rows[index].words)"
     }
+    return heading + [.list(items)]
+  }
+
+  /// Returns the times as text, and the indexes of the rows that have one above zero.
+  private func columns(in frame: ReportFrame) -> (times: [String], before: [String], shown: [Int]) {
+    let (times, before) = (Self.texts(times, in: frame), Self.texts(rows.map(\.before), in: frame))
+    return (times, before, rows.indices.filter { times[$0] != "-" || before[$0] != "-" })
+  }
+
+  /// Returns the rows with their bars.
+  func lines(in frame: ReportFrame) -> [Line] {
+    let (times, before, shown) = columns(in: frame)
+    let isCompared = breakdown.usualTotal != nil
     let longest = Double(max(1, rows.map(\.time).max() ?? 1))
-    let lines = shown.flatMap { index -> [Line] in
+    return shown.flatMap { index -> [Line] in
       let earlier = isCompared ? before[index].paddedLeft(to: before.width) + " → " : ""
       let figures = "  \(earlier)\(times[index].paddedLeft(to: times.width))  "
       let bar = frame.charset.horizontalBar(Double(rows[index].time) / longest, of: Self.barWidth)
@@ -75,7 +89,6 @@ struct WaitList {
       return [Line([Span(figures), Span(bar, .harm), Span(gap + (words.first ?? ""))])]
         + words.dropFirst().map { Line(String(repeating: " ", count: indent) + $0) }
     }
-    return title + [.lines(lines)]
   }
 
   /// Returns `times` in one unit with one decimal, or "-" for those that round to zero.

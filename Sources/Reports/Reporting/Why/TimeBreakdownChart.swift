@@ -13,13 +13,19 @@ struct TimeBreakdownChart {
       let causes = MeasuredCauses(outcome, Scorecard(outcome))
       let blocks =
         [causes.sentences(besides: []).flatMap { frame.wrapped($0) }]
-        + causes.breakdowns.map { $0.lines(in: frame) } + [skippedRenewals(in: outcome)]
+        + causes.breakdowns.map { parts(of: $0, in: outcome) } + [skippedRenewals(in: outcome)]
       return blocks.allSatisfy(\.isEmpty) ? [] : outcomes.scenarioHeading(index) + joined(blocks)
     }
     return joined(
       causes
         + Attribution.Operation.allCases.map(
           outcomes.count > 1 ? latencyTableByScenario : latencyTablesByRegion))
+  }
+
+  private func parts(of breakdown: Breakdown, in outcome: Outcome) -> [Line] {
+    guard breakdown.hasOwnWaits else { return breakdown.lines(in: frame) }
+    let list = WaitList(breakdown, in: outcome, maxRows: .max)
+    return frame.titleLines(list.title) + list.lines(in: frame)
   }
 
   /// Returns the note that the Lease renewals of quiet nodes were skipped; empty if none were.

@@ -123,6 +123,9 @@ extension ScenarioSchema {
       .tuned("ambassador", for: .calls, as: "a proxy with retries and outlier detection")
       .tuned("all", for: .calls, as: "calls to the endpoints of all clusters")
       .tuned(
+        "localFirst", for: .calls, .callLatency, as: "calls to local endpoints while there are any"
+      )
+      .tuned(
         "nearest", for: .calls, .callLatency, as: "calls to the nearest cluster with endpoints"),
       Key.stored(
         "staleEndpoints", \.staleEndpoints, .choice(), fallback: defaultTextUnlessPreset(),

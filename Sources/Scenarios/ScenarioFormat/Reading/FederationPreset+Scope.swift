@@ -56,7 +56,7 @@ extension FederationPreset {
     case .argocd: return limits + waves + mesh + [.hubWorkers, .retryBackoff]
     case .fleet: return client + waves + mesh + [.hubWorkers]
     case .lighthouse: return client + [.nameTTL]
-    case .clustermesh: return [.exports, .hubWrites, .streamDeadAfter, .nameTTL]
+    case .clustermesh: return [.exports, .hubWrites, .streamDeadAfter, .endpointChoice, .nameTTL]
     case .linkerd: return client + [.nameTTL]
     case .istio: return client + [.endpointChoice, .nameTTL]
     case .consulPeering, .consulWAN: return [.nameTTL]

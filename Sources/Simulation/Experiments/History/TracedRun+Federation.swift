@@ -64,6 +64,15 @@ extension TracedRun {
     federation?.withdrawnClusters(in: cluster, engine).contains(origin) ?? false
   }
 
+  /// Returns the connection over which `entry` forwards requests to `owner`, a member of another
+  /// cluster; nil if nothing has waited in it.
+  package func forwardingConnection(from entry: MemberIndex, to owner: MemberIndex) -> ConnectionID?
+  {
+    federation?.transport.network.id(
+      of: ClusterConnection(
+        .forwards, from: engine.cluster(of: entry), to: engine.cluster(of: owner)))
+  }
+
   /// Returns the cluster that the clients of a load use.
   package func cluster(ofLoad index: Int) -> ClusterID {
     simulation.system.context.loads[LoadIndex(index)].cluster

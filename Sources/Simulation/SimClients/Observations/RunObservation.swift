@@ -65,6 +65,8 @@ public enum LeaseObservation: Sendable {
   case renewed(KeyLeaseID, ttl: SimDuration)
   /// A member was the first to apply the revocation of a lease, which deleted `keyCount` keys.
   case revoked(KeyLeaseID, keyCount: Int, MemberIndex)
+  /// The holder of the lease has died, and will not renew it again.
+  case abandoned(KeyLeaseID)
   /// A holder of the load has sent a keepalive, which has this to wait for.
   case obstructed(LoadIndex, RenewalObstacle)
 }

@@ -93,10 +93,10 @@ struct LagDiagnosis: Sendable {
     return paths.compactMap(\.self).contains(where: engine.network.isCut)
   }
 
-  /// Returns what currently delays the copies on `link`. With `hasWork`, it considers only those
-  /// whose Work the hub has written.
+  /// Returns what currently delays the copies on `link`. With `pastHub`, the number of missing
+  /// copies, it considers only those whose Work the hub has written.
   func lagCause(
-    on link: FederationLink, hasWork: Bool = false, _ transport: FederationTransport,
+    on link: FederationLink, pastHub: Int? = nil, _ transport: FederationTransport,
     _ engine: Engine
   ) -> LagCause {
     if isInterrupted(link, transport, engine) {
@@ -118,9 +118,13 @@ struct LagDiagnosis: Sendable {
     {
       return cause
     }
-    // A hub that pushes also makes the calls that follow a Work.
-    let needsHub = link.origin == setup.authority && (!hasWork || setup.strategy.carrier == .push)
-    if needsHub, let cause = hubLagCause(transport, engine) {
+    // A hub that pushes also holds up the copies for which it has not made a call yet.
+    let needsHub = pastHub.map {
+      setup.strategy.carrier == .push
+        && transport.agents[link.origin].callCount(to: link.importer) < $0
+    }
+    if link.origin == setup.authority, needsHub ?? true, let cause = hubLagCause(transport, engine)
+    {
       if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
       if cause == .workers, awaitsLostCall(on: link, transport, engine) { return .lostCall }
       // Further workers would wait for the same lost packets.
@@ -135,16 +139,19 @@ struct LagDiagnosis: Sendable {
       if awaitsLostCall(on: link, transport, engine) { return .lostCall }
       if transport.agents[hub].hasGivenUp(on: link.importer) { return .retriesExhausted }
     }
-    return setup.placement?.rollout != nil && !hasWork ? .rollout : usualCause
+    return setup.placement?.rollout != nil && pastHub == nil ? .rollout : usualCause
   }
 
-  /// Returns whether the hub waits for a call that a cut has destroyed. One that still waits in its
-  /// connection, or has only just left it, is not lost.
+  /// Returns whether the hub waits for a call that a cut or an election has destroyed. One that
+  /// still waits in its connection, or has only just left it, is not lost.
   private func awaitsLostCall(
     on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
-    let heal = engine.disruptions.lastHeal
-    guard transport.agents[link.origin].awaitsCall(to: link.importer, sentBefore: heal) else {
+    let elected = engine.groups[link.importer].reachableLeader.flatMap {
+      engine.runtimes[$0].electedAt
+    }
+    let recovery = max(engine.disruptions.lastHeal, elected ?? .zero)
+    guard transport.agents[link.origin].awaitsCall(to: link.importer, sentBefore: recovery) else {
       return false
     }
     let connection = ClusterConnection(.calls, from: link.origin, to: link.importer)
@@ -207,7 +214,7 @@ struct LagDiagnosis: Sendable {
     case .debounce: return .debounce
     case .claims:
       return stallCause(of: ClusterConnection(.calls, from: to, to: from), transport, engine)
-        ?? .claims
+        ?? (isRetransmitting(between: from, and: to, engine) ? .retransmission : .claims)
     case .callLimit: return .callLimit
     case .stopped: return .mirrorStopped
     case .retryBackoff: return .copyRetry

@@ -92,7 +92,7 @@ public struct LagSampler: Sendable {
       add(count - lost - deferred, cause, from: link.origin, to: link.importer)
       var own: LagCause = lost > 0 ? .skipped : deferred > 0 ? .clockAhead : cause
       if link.origin == diagnosis.setup.authority, waits.atHub?.kind != .lag(.transit) {
-        own = diagnosis.lagCause(on: link, hasWork: true, transport, engine)
+        own = diagnosis.lagCause(on: link, pastHub: count, transport, engine)
       }
       waits.onLinks.append((link, diagnosis.wait(for: own, on: link, transport, engine)))
       copies += count

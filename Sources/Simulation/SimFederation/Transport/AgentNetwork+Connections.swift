@@ -105,7 +105,8 @@ extension AgentNetwork {
     return (out, back)
   }
 
-  private func id(of connection: ClusterConnection) -> ConnectionID? {
+  /// Returns the id of `connection`; nil if none of its messages has ever had to wait.
+  public func id(of connection: ClusterConnection) -> ConnectionID? {
     let purpose = connection.purpose.rawValue
     guard !sockets[purpose].isEmpty, let paths = paths(of: connection) else { return nil }
     return sockets[purpose][Int(paths.out.index) - pathIndexes.lowerBound].id

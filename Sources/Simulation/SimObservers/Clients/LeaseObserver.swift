@@ -11,6 +11,8 @@ import FedsimSimKernel
 struct LeaseObserver: Sendable {
   /// The TTL and last renewal of each lease that exists.
   private var leases: [KeyLeaseID: (ttl: SimDuration, renewed: SimTime)] = [:]
+  /// Those of them whose holders have died. Iterated only in sorted order.
+  private var abandoned: Set<KeyLeaseID> = []
   /// The clusters that have lease holders, ascending.
   private let clusters: [ClusterID]
 
@@ -25,12 +27,14 @@ struct LeaseObserver: Sendable {
     switch observation {
     case .renewed(let lease, let ttl): leases[lease] = (ttl, engine.now)
     case .obstructed: break
+    case .abandoned(let lease): if leases[lease] != nil { abandoned.insert(lease) }
     case .revoked(let lease, let keyCount, let member):
       let cluster = engine.cluster(of: member)
       if clusters.contains(cluster) {
         results.count(.leaseKeysExpired, engine.plan.labels(cluster: cluster), Int64(keyCount))
         recordExpiry(of: lease, in: cluster, at: engine.now, engine, into: &results)
       }
+      abandoned.remove(lease)
       // Older releases are known to revoke too early (etcd-io/etcd issue 15247).
       guard let (ttl, renewed) = leases.removeValue(forKey: lease), engine.now - renewed < ttl,
         engine.plan.groups[cluster].version.confirmsBeforeRevoking
@@ -52,6 +56,13 @@ struct LeaseObserver: Sendable {
       let newest = members.max { $0.appliedIndex < $1.appliedIndex }
       let pending = expired.filter { newest?.store.leases[$0] != nil }
       for lease in pending { recordExpiry(of: lease, in: cluster, at: end, engine, into: &results) }
+      let blocking = abandoned.filter { newest?.store.leases[$0] != nil }
+      for lease in blocking.ordered(by: { $0.rawValue < $1.rawValue }) {
+        if !pending.contains(lease) {
+          recordAbandoned(lease, in: cluster, at: end, engine, into: &results)
+        }
+        results.markUnrecovered(.leaseAbandoned, .none, age: end - (leases[lease]?.renewed ?? end))
+      }
       results.count(.leasesPending, engine.plan.labels(cluster: cluster), Int64(pending.count))
       results.count(.leaseKeysExpired, engine.plan.labels(cluster: cluster), 0)
     }
@@ -71,5 +82,20 @@ struct LeaseObserver: Sendable {
     results.sample(.leaseExpiry, engine.plan.labels(cluster: cluster), age.nanoseconds)
     let labels = engine.plan.labels(cluster: cluster, kind: cause.rawValue)
     results.sample(.leaseOverdue, labels, max(.zero, age - ttl).nanoseconds)
+    if abandoned.contains(lease) {
+      recordAbandoned(lease, in: cluster, at: end, engine, into: &results)
+    }
+  }
+
+  /// Records that the `lease` of a dead holder has blocked others until `end`.
+  private func recordAbandoned(
+    _ lease: KeyLeaseID, in cluster: ClusterID, at end: SimTime, _ engine: Engine,
+    into results: inout RunRecords
+  ) {
+    guard let renewed = leases[lease]?.renewed else { return }
+    let elected = engine.groups[cluster].reachableLeader.flatMap { engine.runtimes[$0].electedAt }
+    let kind = elected ?? end > renewed ? LeaseDelay.leaderChange.rawValue : "ttl"
+    let labels = engine.plan.labels(cluster: cluster, kind: kind)
+    results.sample(.leaseAbandoned, labels, (end - renewed).nanoseconds)
   }
 }

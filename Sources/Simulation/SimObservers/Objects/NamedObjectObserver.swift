@@ -147,6 +147,10 @@ package struct NamedObjectObserver: Sendable {
     requests[step]?.sent = context.now.nanoseconds
     requests[step]?.place = places.all[place].name
     requests[step]?.condition = outages[place] ?? (isCut ? .unreachable : .current)
+    let leader = context.engine.groups[context.engine.cluster(of: operation.member)].reachableLeader
+    if context.trouble(of: operation.member, under: leader) == .reconnecting {
+      requests[step]?.awaitsRetransmission = true
+    }
     let newest = object.flatMap { objects[$0].newestValue(for: places.all[place].cluster) }
     pending.append(Pending(id: id, step: step, object: object, place: place, freshValues: [newest]))
     if let object, operation.kind == .put, context.federation?.shared != nil {

@@ -216,13 +216,14 @@ struct LeaseClients: ClientKind {
     guard holders[holder].nextRound == now else { return }
     if let end = context.loads[load].plan.shape.abandonedAt, now >= .zero + end {
       holders[holder].generation += 1
+      holders[holder].abandonLease(&context)
       return holders[holder].closeStream(&context)
     }
     scheduleRound(of: holder, &context)
     let isDown = context.areClientsDownWithRegion(load)
     context.recordDueRequest(of: load, isSent: !isDown)
     switch holders[holder].stage {
-    case _ where isDown: holders[holder].stage = .idle
+    case _ where isDown: holders[holder].abandonLease(&context)
     case .idle:
       let lease = makeLeaseID(for: load, context)
       holders[holder].generation += 1

@@ -51,6 +51,12 @@ struct LeaseHolder: Sendable {
     return now >= deadline
   }
 
+  /// Leaves the lease to expire, because the holder has died.
+  mutating func abandonLease(_ context: inout ClientContext) {
+    if stage != .idle { context.emit(.lease(.abandoned(lease))) }
+    stage = .idle
+  }
+
   mutating func closeStream(_ context: inout ClientContext) {
     guard let stream = stream.take() else { return }
     context.clients.close(stream)

@@ -28,11 +28,15 @@ struct CallLegs: Sendable {
   /// The region of each place.
   private let regions: [Int]
   private var totals: ByRunPart<Totals>
+  /// The requests before the first fault, by load * number of services + service, and by the
+  /// region of the endpoint. The array of a service that a load has not called is empty.
+  private var served: [[Int64]]
 
   init(_ plan: Plan, _ network: CallNetwork) {
     regions = network.places.map(\.region)
     serviceCount = plan.services.count
     let times = Array(repeating: Times(), count: plan.loads.count * serviceCount)
+    served = times.map { _ in [] }
     totals = ByRunPart(Totals(attempts: plan.loads.map { _ in 0 }, times: times))
   }
 
@@ -43,6 +47,16 @@ struct CallLegs: Sendable {
 
   mutating func recordEnd(of call: CallAttempt, _ engine: Engine) {
     if let part = part(of: call, engine) { totals[part].attempts[call.load.number] += 1 }
+  }
+
+  /// Counts the request of `call` if it has just been sent to an endpoint of the called service.
+  mutating func recordRequest(of call: CallAttempt, _ engine: Engine) {
+    guard call.server.service == call.service, part(of: call, engine)?.phase == .normal else {
+      return
+    }
+    let index = call.load.number * serviceCount + call.service
+    if served[index].isEmpty { served[index] = engine.plan.regions.map { _ in 0 } }
+    served[index][regions[call.server.place]] += 1
   }
 
   /// Adds `time` to a `leg` of the service that has `call`.
@@ -58,6 +72,15 @@ struct CallLegs: Sendable {
 
   /// Reports the mean time of each leg that has any, in each phase and in each period.
   func finish(_ engine: Engine) {
+    for (index, counts) in served.enumerated() {
+      let (load, service) = index.quotientAndRemainder(dividingBy: serviceCount)
+      for (region, count) in counts.enumerated() where count > 0 {
+        let labels = engine.plan.labels(region: engine.plan.loads[load].region, to: region)
+          .adding(.load, engine.plan.loads[load].name).adding(
+            .service, engine.plan.services[service].name)
+        engine.emit(.count(.callsServedIn, labels, count))
+      }
+    }
     for phase in RunPhase.allCases {
       for (labels, mean) in means(in: { $0.phase == phase }, engine.plan) {
         engine.emit(

@@ -147,6 +147,7 @@ extension ServiceClients {
       return drop(&call, slot, .timeout, &context)
     }
     legs.add(arrival - context.now, to: .hop, of: call, context.engine)
+    legs.recordRequest(of: call, context.engine)
     schedule(&call, slot, at: arrival + delay, &context)
   }
 

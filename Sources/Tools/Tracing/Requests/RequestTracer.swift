@@ -140,6 +140,7 @@ final class RequestTracer {
     case .responded: attempt.departure = log.now
     case .relayed:
       attempt.latest = addResponse(.relay, "response", of: attempt, to: attempt.contacted.number)
+      splitOffStallOfRelay(in: attempt)
       (attempt.server, attempt.departure) = (attempt.contacted, log.now)
     case .responseArrived(let error):
       guard attempt.latest != nil, !attempt.hasResponse else { return }
@@ -162,7 +163,16 @@ final class RequestTracer {
       let shape = Diagram.Shape.message(from: attempt.server.number, to: member.number)
       attempt.latest = log.add(.relay, verb, shape, since: departure, after: attempt.latest)
       (attempt.server, attempt.departure) = (member, nil)
+      splitOffStallOfRelay(in: attempt)
     }
+  }
+
+  /// Separates the wait for TCP from the latest step, which is a message between two clusters.
+  private func splitOffStallOfRelay(in attempt: Attempt) {
+    guard let relay = attempt.latest,
+      let connection = log.run.forwardingConnection(from: attempt.contacted, to: attempt.server)
+    else { return }
+    log.splitOffStall(of: connection, from: relay)
   }
 
   private func addResponse(_ kind: StepKind, _ label: String, of attempt: Attempt, to lane: Int)

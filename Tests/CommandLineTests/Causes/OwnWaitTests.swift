@@ -1,0 +1,153 @@
+import FedsimTestSupport
+import XCTest
+
+/// A figure is explained by what it has waited for. In each case, another cause is plausible.
+final class OwnWaitTests: XCTestCase {
+  private static let twoSites: String = """
+    duration: 80s
+    regions: [{ name: east, rtt: { west: 24ms } }, west]
+    groups: [{ name: etcd, members: { east: 3, west: 2 }, leader: east }]
+
+    """
+
+  override func setUpWithError() throws { try LongRun.require() }
+
+  /// Returns the verdict of the first screen on one line, without the bars of its list.
+  private func verdict(_ yaml: String, _ command: String = "run", _ options: String...) throws
+    -> String
+  {
+    let output = try Programs.fastest().output(of: [command, "-"] + options, input: yaml)
+    let paragraph = String(decoding: output, as: UTF8.self).split(separator: "\n\n").last ?? ""
+    return String(paragraph.replacing(/[\s#]+/, with: " "))
+  }
+
+  private func federation(_ system: String, rate: String, fault: String) -> String {
+    """
+    duration: 120s
+    regions: [{ name: a, rtt: { b: 50ms, c: 60ms } }, { name: b, rtt: { c: 70ms } }, c]
+    groups: [{ name: local, perRegion: 3 }]
+    federation: { \(system) }
+    load: { from: a, operation: put, arrivals: { fixed: \(rate) } }
+    faults: [{ at: 20s, \(fault) }]
+    """
+  }
+
+  func testALagIsBlamedOnTheWaitsOfItsOwnChanges() throws {
+    let cut = "kind: partition, isolate: c"
+    let disk = "for: 30s, kind: slowDisk, group: c, target: c, extra: 200ms"
+    let loss = "for: 30s, kind: linkLoss, between: [a, c], loss: 20%"
+    let rows: [(system: String, rate: String, fault: String, right: String, wrong: String)] = [
+      ("strategy: snapshotDiff", "5/s", "for: 15s, \(cut)", "the partition", "because of the int"),
+      ("preset: karmada-pull", "3/s", "for: 40s, \(cut)", "lost its Lease", "because of the rate"),
+      ("preset: karmada-pull", "0.5/s", disk, "disk of the cluster c", "because of the round"),
+      ("preset: karmada-push", "0.5/s", disk, "disk of the cluster c", "because of the rate"),
+      ("preset: ocm", "2/s", loss, "lost packets", "because of the round"),
+      (
+        "strategy: hubPush", "10/s", "for: 8s, kind: crash, group: c, target: leader",
+        "a lost call", "round trips and commits"
+      ),
+    ]
+    for row in rows {
+      let text = try verdict(federation(row.system, rate: row.rate, fault: row.fault))
+      XCTAssertTrue(text.contains(row.right), "\(row): \(text)")
+      XCTAssertFalse(text.contains(row.wrong), "\(row): \(text)")
+    }
+  }
+
+  func testWritersThatLoseTheHubAreNotBlamedOnTheirOwnQuorum() throws {
+    let text = federation(
+      "preset: karmada-push", rate: "1/s", fault: "for: 30s, kind: regionLoss, region: a")
+    let found = try verdict(text.replacing("from: a", with: "from: b"))
+    XCTAssertTrue(found.contains("the outage of the hub"), found)
+    XCTAssertFalse(found.contains("etcd's quorum"), found)
+  }
+
+  func testADefragmentationIsNotCalledAnFsync() throws {
+    for operation in ["put", "linearizableGet", "serializableGet"] {
+      let found = try verdict(
+        Self.twoSites + """
+          load: { from: east, operation: \(operation), members: roundRobin,
+            arrivals: { poisson: 20/s } }
+          steps: [{ at: 15s, do: defragment, takes: 800ms }]
+          """)
+      XCTAssertTrue(found.contains("defragmentation"), found)
+      XCTAssertFalse(found.contains(/fsync|CPU/), found)
+    }
+  }
+
+  func testKeepalivesAreNotBlamedOnTheTimeoutOfAnotherLoad() throws {
+    let found = try verdict(
+      Self.twoSites + """
+        load:
+          - { from: west, operation: put, arrivals: { poisson: 20/s }, timeout: 2s }
+          - { from: west, operation: lease, clients: 10, lease: { ttl: 15s } }
+        faults: [{ at: 20s, for: 15s, kind: pause, target: leader }]
+        """)
+    XCTAssertTrue(found.contains("renewals that wait for an unresponsive leader"), found)
+    XCTAssertFalse(found.contains("TCP window"), found)
+  }
+
+  private static let cutOffWest: String =
+    twoSites + """
+      load: { from: everywhere, operation: put, arrivals: { poisson: 15/s } }
+      faults: [{ at: 15s, for: 20s, kind: partition, isolate: west }]
+      """
+
+  func testARegionThatIsCutOffWaitsForTheCutAndThenForTCP() throws {
+    let report = try PrintedReport.of(Self.cutOffWest, ["leader=west"])
+    let parts = try XCTUnwrap(report.cause(of: "apiDowntime")).parts
+    let cut = try XCTUnwrap(parts.first { $0.cause.contains("cannot reach etcd's quorum") })
+    XCTAssertEqual(Double(cut.amount), 20e9, accuracy: 0.5e9)
+    XCTAssertFalse(parts.contains { $0.cause.contains("election") && $0.amount > 200_000_000 })
+    XCTAssertTrue(parts.contains { $0.cause.contains("TCP") })
+  }
+
+  func testALeadThatComesFromBackoffIsCalledFragile() throws {
+    let lead = "TCP's backoff after the cut"
+    let byBackoff = try verdict(Self.cutOffWest, "compare", "--vary", "leader=east,west")
+    XCTAssertTrue(byBackoff.contains(lead), byBackoff)
+    let members = #"groups.members={"east":3,"west":2},{"east":2,"west":3}"#
+    let fromWest = Self.cutOffWest.replacing("everywhere", with: "west")
+    let byQuorum = try verdict(fromWest, "compare", "--vary", members)
+    XCTAssertFalse(byQuorum.contains(lead), byQuorum)
+  }
+
+  func testADeadHoldersLeaseBlocksForItsTTLOrLongerAfterAnElection() throws {
+    let text =
+      Self.twoSites
+      + "load: { from: west, operation: lease, clients: 1, lease: { ttl: 15s, abandonAt: 20s } }\n"
+    let calm = try XCTUnwrap(PrintedReport.of(text)["leaseBlocks"]?.value)
+    // The leader looks for expired leases every 500 ms.
+    XCTAssertEqual(Double(calm), 15.3e9, accuracy: 0.4e9)
+    let crash = try PrintedReport.of(text + "faults: [{ at: 25s, kind: crash, target: leader }]")
+    XCTAssertGreaterThan(try XCTUnwrap(crash["leaseBlocks"]?.value), 20_000_000_000)
+    XCTAssertTrue(crash.verdict.contains { $0.contains("starts the TTL again") }, crash.screen)
+  }
+
+  func testTheShareOfCallsThatLeaveARegionIsThatOfTheRemoteEndpoints() throws {
+    let text = """
+      duration: 30s
+      regions: [{ name: east, rtt: { west: 60ms } }, west]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { preset: clustermesh, services: [{ name: web, endpoints: { east: 3, west: 1 } }] }
+      load: { from: east, operation: call, arrivals: { poisson: 100/s } }
+      """
+    let found = try verdict(text)
+    let sentence = /(\d+)% of the calls to web from east go to west, because of load balancing/
+    let share = try XCTUnwrap(found.firstMatch(of: sentence).flatMap { Double($0.1) }, found)
+    XCTAssertEqual(share, 25, accuracy: 3)
+    let local = try verdict(text, "run", "--set", "endpointChoice=localFirst")
+    XCTAssertFalse(local.contains("go to west"), local)
+  }
+
+  func testLeaderChangesAreCountedFromTheSecondOne() throws {
+    func text(crashes: Int) -> String {
+      Self.twoSites + """
+        load: { from: east, operation: put, arrivals: { poisson: 10/s } }
+        faults: [{ at: 10s, for: 5s, every: 20s, times: \(crashes), kind: crash, target: leader }]
+        """
+    }
+    XCTAssertTrue(try verdict(text(crashes: 3)).contains("leader of etcd changes 3 times"))
+    XCTAssertFalse(try verdict(text(crashes: 1)).contains("leader of etcd changes"))
+  }
+}
