@@ -7,21 +7,33 @@ package enum BucketList {
 
   /// Returns the text of `buckets`, whose numbers must not be negative.
   package static func text(of buckets: Buckets) -> String {
-    var bytes: [UInt8] = [open]
-    func append(_ number: Int64) {
-      if number > 9 { append(number / 10) }
-      bytes.append(zero + UInt8(number % 10))
+    // A bucket needs two numbers of at most 19 digits, two brackets and two separators.
+    unsafe String(unsafeUninitializedCapacity: 2 + buckets.count * 44) { bytes in
+      var length = 0
+      func write(_ byte: UInt8) {
+        unsafe bytes[length] = byte
+        length += 1
+      }
+      func write(number: Int64) {
+        if number > 9 { write(number: number / 10) }
+        write(zero + UInt8(number % 10))
+      }
+      func writeComma() {
+        write(UInt8(ascii: ","))
+        write(UInt8(ascii: " "))
+      }
+      write(open)
+      for (value, count) in buckets {
+        if length > 1 { writeComma() }
+        write(open)
+        write(number: value)
+        writeComma()
+        write(number: count)
+        write(close)
+      }
+      write(close)
+      return length
     }
-    for (value, count) in buckets {
-      if bytes.count > 1 { bytes.append(contentsOf: ", ".utf8) }
-      bytes.append(open)
-      append(value)
-      bytes.append(contentsOf: ", ".utf8)
-      append(count)
-      bytes.append(close)
-    }
-    bytes.append(close)
-    return String(decoding: bytes, as: UTF8.self)
   }
 
   /// Reads the list at `start`, and returns it with the offset after it. Returns nil unless it is

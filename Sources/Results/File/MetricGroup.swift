@@ -142,9 +142,10 @@ extension MetricGroup: ResultFileObject {
     let histograms = values.filter(\.isMerged).compactMap(\.value.histogram)
     var whole = Histogram()
     for histogram in histograms { whole.merge(histogram) }
-    let quantiles = SavedHistogram.quantiles.map { rank, statistic in
-      let interval = Interval(of: histograms.compactMap { $0.value(of: statistic) })
-      return (rank, CrossSeedEstimate(value: whole.value(of: statistic), interval: interval))
+    let bySeed = histograms.map(SavedHistogram.percentiles(of:))
+    let quantiles = SavedHistogram.percentiles(of: whole).enumerated().map { index, merged in
+      let interval = Interval(of: bySeed.compactMap { $0[index].value })
+      return (merged.rank, CrossSeedEstimate(value: merged.value, interval: interval))
     }
     return (whole, quantiles)
   }
@@ -188,16 +189,23 @@ private struct SavedHistogram: ResultFileObject {
     (self.histogram, sum, nonZero) = (histogram, histogram.sum, histogram.nonZero)
   }
 
-  /// The percentiles that are saved, each with its rank as a decimal fraction such as "0.999".
-  static let quantiles: [(rank: String, statistic: Statistic)] = Statistic.allCases.compactMap {
-    statistic in statistic.partsPerMillion.map { (String(Double($0) / 1_000_000), statistic) }
+  /// The ranks of the percentiles that are saved, in parts per million and in ascending order.
+  private static let ranks: [Int64] = Statistic.allCases.compactMap(\.partsPerMillion)
+  private static let rankNames: [String] = ranks.map { String(Double($0) / 1_000_000) }
+
+  /// Returns the percentiles that are saved, each with its rank as a decimal fraction such as
+  /// "0.999". An empty histogram has no values.
+  static func percentiles(of histogram: Histogram) -> [(rank: String, value: Int64?)] {
+    zip(rankNames, histogram.quantiles(partsPerMillion: ranks)).map { rank, value in
+      (rank, histogram.count > 0 ? value : nil)
+    }
   }
 
   static var initial: Self { Self(Histogram()) }
   static var fields: [JSONField<Self>] {
     totals + [
       .computed("quantiles", .list(.list(.nullable(.decimal)))) { saved -> [[String?]] in
-        quantiles.map { [$0.rank, saved.histogram.value(of: $0.statistic)?.description] }
+        percentiles(of: saved.histogram).map { [$0.rank, $0.value?.description] }
       },
       buckets,
       .decodingStep { object, saved in
