@@ -186,7 +186,7 @@ extension Member {
       way.processorWait = min(scheduler.lastWait, persistingSince - way.received)
     case .readIndexResponse:
       if let context = message.entries.first?.data {
-        books.reads.confirmed(context, by: lastHeartbeatAnswer.from, at: lastHeartbeatAnswer.at)
+        books.reads.confirmed(context, by: lastReadQuorum.from, at: lastReadQuorum.at)
       }
     case .propose: output.forwardsProposals = true
     case .snapshot:

@@ -19,12 +19,13 @@ extension Member {
     }
     if message.type == .readIndex, dropsReadIndex { return }
     let commit = node.commit
+    var waitingReads = 0
     switch message.type {
     case .append where !message.entries.isEmpty:
       appends.note(
         last: message.index + UInt64(message.entries.count), sent: sent, received: now)
     case .heartbeatResponse:
-      lastHeartbeatAnswer = (message.from, now)
+      waitingReads = node.unconfirmedReadCount
       if disk.skipped.interval != nil, node.progress(of: message.from)?.match == node.lastIndex {
         disk.skipped.counts.idleHeartbeats += 1
       }
@@ -39,6 +40,9 @@ extension Member {
       step(leased)
     } else {
       take(message, at: now, books: &books)
+    }
+    if waitingReads > 0, node.unconfirmedReadCount < waitingReads {
+      lastReadQuorum = (message.from, now)
     }
     if node.isLeader {
       noteCommit(since: commit, decider: message.from, way: way, at: now, books: &books)

@@ -113,8 +113,7 @@ extension Member {
       state.context == context(of: question)
     else { return }
     if node.isLeader {
-      books.reads.confirmed(
-        state.context, by: lastHeartbeatAnswer.from, at: lastHeartbeatAnswer.at)
+      books.reads.confirmed(state.context, by: lastReadQuorum.from, at: lastReadQuorum.at)
     }
     var trace = ReadTrace()
     trace.roundStarted = reads.started

@@ -46,7 +46,8 @@ public struct Member: Sendable {
   var lastTick = SimTime.zero
   var persistingSince = SimTime.zero
   var lastRole = Role.follower
-  var lastHeartbeatAnswer = (from: MemberID.none, at: SimTime.zero)
+  /// The latest answer to a heartbeat that has completed the quorum for a read.
+  var lastReadQuorum: (from: MemberID, at: SimTime) = (.none, .zero)
   /// The leader that the last Ready told of (etcd raftNode.lead).
   var toldLeader = MemberID.none
   /// Index of the last snapshot taken or installed.

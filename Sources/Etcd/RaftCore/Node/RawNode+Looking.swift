@@ -123,6 +123,11 @@ extension RawNode {
   /// The context that a leader's heartbeats carry for the newest read that waits for a quorum.
   public var readContext: MessageContext { unsafe box.core.raft.readContext }
 
+  /// The number of reads that wait for a quorum.
+  package var unconfirmedReadCount: Int {
+    unsafe box.core.raft.reads.unconfirmed.count + box.core.raft.contextReads.count
+  }
+
   /// A look at everything. Allocates.
   public var status: Status {
     Status(

@@ -14,6 +14,8 @@ struct ContextReads: Equatable, Sendable {
 
   private var pending: [Pending] = []
 
+  var count: Int { pending.count }
+
   mutating func reset() { pending.empty() }
 
   /// The context of a heartbeat that no read asked for.
