@@ -62,7 +62,7 @@ final class LatencySplitTests: XCTestCase {
 
     // Ranks are split by their share.
     var histogram = PartHistogram()
-    var parts = [Int64](repeating: 0, count: LatencyPart.allCases.count)
+    var parts = PartTimes()
     for latency in [Int64](repeating: 10, count: 99) + [1_000] {
       parts[LatencyPart.replication.rawValue] = latency
       histogram.record(parts, TimeByCause(), latency: latency)

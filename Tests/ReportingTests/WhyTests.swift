@@ -103,8 +103,8 @@ final class WhyTests: XCTestCase {
       (.forwarding, 83_000_000, "to the etcd leader"),
       (.clientLink, 83_000_000, "nearest working member"),
       (.followerDisk, 83_000_000, "fsync on the followers"),
-      (.replication, 830_000_000, "longer than the distance explains"),
-      (.forwarding, 830_000_000, "longer than the distance explains"),
+      (.replication, 830_000_000, "not explained"),
+      (.forwarding, 830_000_000, "not explained"),
     ]
     for (part, time, cause) in rows {
       var found = distant()

@@ -43,9 +43,10 @@ extension Metric {
       + "for its replicas (commit). A result's phases have it in and after the fault.")
   public static let callsServedIn: Metric = Metric(
     .scalar, "client.call.servedIn", "calls by serving region", .count, .neither,
-    [.region, .load, .service, .to], needs: [.calls],
+    [.region, .load, .service, .to, .kind], needs: [.calls],
     meaning: "Number of attempts before the first fault that went to an endpoint of the called "
-      + "service in the region `to`.")
+      + "service in the region `to`. `kind` is why they left their region: "
+      + RemoteCallReason.allCases.map(\.rawValue).joined(separator: ", ") + ".")
   public static let keepAliveTimeouts: Metric = Metric(
     .scalar, "client.keepAliveTimeouts", "keepalive timeouts", .count, .lower, [.region],
     meaning: "Number of connections to etcd members that clients closed after `load.keepAlive`.")

@@ -7,7 +7,8 @@ extension Metric {
     .okRate, .writeRate, .outage, .unserved, .downtimeStage, .absent, .unavailable, .resolveWrong,
     .resolveWrongFor, .resolveEmpty, .resolveMissed,
     .resolveLocalRatio, .callsToDead, .callsToDeadFor, .leasesGranted,
-    .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leaseAbandoned, .leasesPending,
+    .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leaseAbandoned,
+    .abandonedLeaseWait, .leasesPending,
     .watchEventsPending, .watchEvents, .watchRelists, .watchResumes, .watchProgress,
   ]
 
@@ -219,9 +220,13 @@ extension Metric {
       + "the run. The label `kind` is the cause: leaderChange or revocationQueue.")
   public static let leaseAbandoned: Metric = Metric(
     .distribution, "client.lease.abandoned", "dead holder's lease", .duration, .lower,
-    [.cluster, .kind], needs: [.leases],
-    meaning: "The client.lease.expiry of the leases whose holders have died. `kind` is "
-      + "leaderChange if a new leader has started the TTL again, and otherwise ttl.")
+    [.cluster], needs: [.leases],
+    meaning: "The client.lease.expiry of the leases whose holders have died.")
+  public static let abandonedLeaseWait: Metric = Metric(
+    .scalar, "client.lease.abandonedWait", "waits of that lease", .duration, .lower, [.kind],
+    needs: [.leases],
+    meaning: "The parts of the longest client.lease.abandoned. `kind` is one of "
+      + LeaseWait.allCases.map(\.rawValue).joined(separator: ", ") + ".")
   public static let leasesPending = Metric(
     .scalar, "client.lease.pending", "expired leases pending", .count, .lower, [.cluster],
     needs: [.leases],

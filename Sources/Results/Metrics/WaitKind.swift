@@ -21,6 +21,8 @@ package enum WaitKind: Hashable, Sendable {
   case range, manyKeys
   /// Earlier attempts of an update found that their key had changed.
   case conflicts
+  /// The clients give up sooner than the distance lets a request succeed.
+  case shortTimeout
   case unexplained
 
   package static let ofRequests: [WaitKind] =
@@ -28,9 +30,10 @@ package enum WaitKind: Hashable, Sendable {
     + QueueKind.allCases.map(queue) + RenewalObstacle.allCases.map(renewal) + ownOfRequests
   package static let ofChanges: [WaitKind] =
     QueueKind.allCases.map(queue) + LagCause.allCases.map(lag)
-    + [.partition, .stage(.noQuorum), .stage(.election)]
+    + [.partition, .stage(.noQuorum), .stage(.election), .stage(.backendBlocked)]
   private static let ownOfRequests: [WaitKind] = [
-    .networkDelay, .heldByTCP, .noConnection, .fsync, .range, .manyKeys, .conflicts, .unexplained,
+    .networkDelay, .heldByTCP, .noConnection, .fsync, .range, .manyKeys, .conflicts, .shortTimeout,
+    .unexplained,
   ]
 
   /// The label in results. Within `ofRequests` or `ofChanges`, it has one meaning.
@@ -49,4 +52,16 @@ package enum WaitKind: Hashable, Sendable {
   package init(_ name: String?, among known: [WaitKind]) {
     self = known.first { $0.name == name } ?? .unexplained
   }
+}
+
+/// What the lease of a dead holder waits for until it is revoked, in order of time.
+package enum LeaseWait: String, CaseIterable, Sendable {
+  /// The cluster has no leader, so no lease expires.
+  case noLeader
+  /// A new leader discards the time that has passed, and adds an election timeout.
+  case restart
+  /// The TTL that the holder asked for, or the longer one that etcd grants at least.
+  case ttl, minimumTTL
+  /// The leader has yet to find that the lease has expired, or revokes others first.
+  case revocation
 }

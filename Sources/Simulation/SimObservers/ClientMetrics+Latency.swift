@@ -18,7 +18,7 @@ extension ClientMetrics {
     var servers: MemberTally = MemberTally()
 
     fileprivate mutating func record(
-      _ parts: [Int64], _ labeled: TimeByCause<Relabeling>, total latency: SimDuration,
+      _ parts: PartTimes, _ labeled: TimeByCause<Relabeling>, total latency: SimDuration,
       server: MemberID, leader: MemberID, quorumCompletedBy decider: MemberID
     ) {
       self.parts.record(parts, labeled, latency: latency.nanoseconds)
@@ -34,7 +34,7 @@ extension ClientMetrics {
     /// The member that serves the watch, and when it confirmed the watch's current connection.
     let member: MemberIndex
     let connectedAt: SimTime
-    let parts: [Int64]
+    let parts: PartTimes
     let end: SimTime
   }
 

@@ -151,8 +151,9 @@ public struct Observers: Sendable {
     case .walSync(let member, let time) where time >= DelayFinder.notableDelay:
       clients.delays.recordFsync(of: member, taking: time, engine)
     case .roleChanged: hasStateChanged = true
-    case .reachableLeaderChanged(let cluster, _):
+    case .reachableLeaderChanged(let cluster, let leader):
       hasStateChanged = true
+      leases.record(hasLeader: leader != nil, in: cluster, at: engine.now)
       if engine.plan.federation != nil { federation.outages.update(cluster, engine) }
     case .disruptionBegan(let isTemporary):
       if clients.phases.current == .normal {

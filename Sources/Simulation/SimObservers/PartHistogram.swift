@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimClients
 import FedsimSimKernel
 
 /// Sums of latency parts by latency, so that the split of any percentile range can be computed
@@ -13,17 +14,17 @@ struct PartHistogram: Sendable {
     var parts: [Int64] = []
     var labeled: TimeByCause<Relabeling> = TimeByCause()
 
-    mutating func add(
-      _ count: Int64, latency: Int64, _ parts: [Int64], _ labeled: TimeByCause<Relabeling>
-    ) {
+    mutating func add<Parts: RandomAccessCollection<Int64>>(
+      _ count: Int64, latency: Int64, _ parts: Parts, _ labeled: TimeByCause<Relabeling>
+    ) where Parts.Index == Int {
       if !labeled.parts.isEmpty { self.labeled.add(labeled) }
       self.count += count
       self.latency += latency
       if self.parts.isEmpty {
-        self.parts = parts
+        self.parts = Array(parts.prefix(LatencyPart.allCases.count))
         return
       }
-      for p in parts.indices { self.parts[p] += parts[p] }
+      for p in self.parts.indices { self.parts[p] += parts[p] }
     }
   }
 
@@ -42,7 +43,7 @@ struct PartHistogram: Sendable {
     return shift << 6 + Int(latency >> Int64(shift))
   }
 
-  mutating func record(_ parts: [Int64], _ labeled: TimeByCause<Relabeling>, latency: Int64) {
+  mutating func record(_ parts: PartTimes, _ labeled: TimeByCause<Relabeling>, latency: Int64) {
     let i = Self.index(of: latency)
     grow(to: i + 1)
     rows[i].add(1, latency: latency, parts, labeled)

@@ -101,7 +101,7 @@ struct BlamedSettings {
     case .deployBlocked, .deployPartlyBlocked, .rollout, .rolloutInFault:
       return Double(other.card[found.row].map { $0.value ?? .max } ?? 0)
     default:
-      let statistic: Statistic = found.row == .writeTail ? .p99 : .mean
+      let statistic: Statistic = found.row.measured?.isTail == true ? .p99 : .mean
       return Double(
         outcome.value(metric, statistic, filter: figure.filter, phase: figure.phase).merged ?? 0)
     }

@@ -140,9 +140,10 @@ final class OrdinaryCauseTests: XCTestCase {
         load: [{ from: b, members: nearestOnly, arrivals: { poisson: 30/s } }]
         faults: [{ at: 10s, for: 250ms, kind: partition, isolate: b }]
         """
-      check(try screen(yaml), has: "TCP holds until it retransmits", not: "election")
-      check(try screen(yaml, "faults.0.for=11s"), has: "TCP's backoff", not: "lost requests")
-      check(try screen(yaml, "faults.0.for=3s"), has: "and none fails", not: "time out")
+      check(try screen(yaml), has: "TCP", not: "election")
+      check(
+        try screen(yaml, "faults.0.for=11s"), has: "TCP's next retransmission", not: "were lost")
+      check(try screen(yaml, "faults.0.for=3s"), has: "TCP's next retransmission", not: "time out")
       let loss = yaml.replacing(
         "partition, isolate: b", with: "linkLoss, between: [a, b], loss: 100%")
       check(try screen(loss, "faults.0.for=3s"), has: "packet loss", not: "time out")

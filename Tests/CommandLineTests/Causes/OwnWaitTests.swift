@@ -75,6 +75,54 @@ final class OwnWaitTests: XCTestCase {
     }
   }
 
+  func testALagInADefragmentationIsNotBlamedOnATimeout() throws {
+    // Under KubeFed, the hub's only worker waits for the blocked cluster, and so do the others.
+    for (system, time) in [("strategy: hubPull", "8s"), ("preset: kubefed", "3s")] {
+      let step = "steps: [{ at: 20s, do: defragment, group: b, takes: \(time) }]"
+      let text = federation(system, rate: "5/s", fault: "").replacing(/faults: .*/, with: step)
+      let found = try verdict(text)
+      XCTAssertTrue(found.contains(/lag reaches [^-]*defragmentation/), found)
+      if time == "3s" { XCTAssertFalse(found.contains("requestTimeout"), found) }
+    }
+  }
+
+  func testAReadThatWaitsForTheLeadersDiskIsNotBlamedOnAFarMember() throws {
+    let found = try verdict(
+      """
+      duration: 50s
+      regions: [{ name: a, rtt: { b: 25ms, c: 180ms } }, { name: b, rtt: { c: 200ms } }, c]
+      groups: [{ name: etcd, members: { a: 1, b: 1, c: 1 }, leader: a }]
+      load:
+        - { from: b, operation: linearizableGet, arrivals: { poisson: 10/s } }
+        - { from: everywhere, operation: put, arrivals: { poisson: 100/s } }
+      faults: [{ at: 20s, for: 20s, kind: slowDisk, target: a, extra: 100ms }]
+      """)
+    // The nearer follower still confirms the reads, whose quorum thus takes one round trip to it.
+    let quorum = try XCTUnwrap(
+      found.firstMatch(of: /> ([\d.]+) ms the round trip for a quorum[^(]* member b-a \(/), found)
+    XCTAssertEqual(try XCTUnwrap(Double(quorum.1)), 25, accuracy: 3)
+  }
+
+  func testTheWayOfAFullListIsNotCountedAsItsInterval() throws {
+    let text = federation("strategy: snapshotDiff", rate: "3/s", fault: "")
+      .replacing("fixed", with: "poisson").replacing("c: 60ms", with: "c: 300ms")
+      .replacing("c: 70ms", with: "c: 300ms").replacing(/faults: .*/, with: "")
+    let found = try verdict(text)
+    XCTAssertTrue(found.contains("round trips and commits on the way"), found)
+    XCTAssertTrue(found.contains("the interval between full lists"), found)
+  }
+
+  func testAPausedMemberIsNeitherCutOffNorWaitingForAnElection() throws {
+    let pause = "for: 5s, kind: pause, target: leader"
+    let hub = federation("strategy: hubPush", rate: "5/s", fault: pause + ", group: a")
+    let forwarded = try verdict(hub.replacing("from: a", with: "from: b"))
+    XCTAssertTrue(forwarded.contains("down or paused"), forwarded)
+    let patient = try verdict(
+      Self.twoSites + "load: { from: east, arrivals: { poisson: 20/s } }\n"
+        + "faults: [{ at: 20s, \(pause) }]", "run", "--set", "electionTimeout=10s")
+    XCTAssertTrue(patient.contains("an unresponsive leader that no election has replaced"), patient)
+  }
+
   func testKeepalivesAreNotBlamedOnTheTimeoutOfAnotherLoad() throws {
     let found = try verdict(
       Self.twoSites + """
@@ -110,6 +158,10 @@ final class OwnWaitTests: XCTestCase {
     let fromWest = Self.cutOffWest.replacing("everywhere", with: "west")
     let byQuorum = try verdict(fromWest, "compare", "--vary", members)
     XCTAssertFalse(byQuorum.contains(lead), byQuorum)
+    let cut = federation(
+      "strategy: hubPull", rate: "3/s", fault: "for: 20s, kind: partition, isolate: c")
+    let byDistance = try verdict(cut, "compare", "--vary", "rtt=20ms,100ms")
+    XCTAssertFalse(byDistance.contains("Before the fault") && byDistance.contains(lead), byDistance)
   }
 
   func testADeadHoldersLeaseBlocksForItsTTLOrLongerAfterAnElection() throws {
@@ -121,7 +173,13 @@ final class OwnWaitTests: XCTestCase {
     XCTAssertEqual(Double(calm), 15.3e9, accuracy: 0.4e9)
     let crash = try PrintedReport.of(text + "faults: [{ at: 25s, kind: crash, target: leader }]")
     XCTAssertGreaterThan(try XCTUnwrap(crash["leaseBlocks"]?.value), 20_000_000_000)
-    XCTAssertTrue(crash.verdict.contains { $0.contains("starts the TTL again") }, crash.screen)
+    XCTAssertTrue(crash.screen.contains("starts the TTL again"), crash.screen)
+    let outage = try PrintedReport.of(
+      text + "faults: [{ at: 22s, for: 30s, kind: crash, target: east }]")
+    let waits = try XCTUnwrap(outage.cause(of: "leaseBlocks"))
+    XCTAssertEqual(waits.total, outage["leaseBlocks"]?.value)
+    XCTAssertTrue(waits.parts[waits.main].cause.contains("without an etcd leader"), outage.screen)
+    XCTAssertEqual(Double(waits.parts[waits.main].amount), 32e9, accuracy: 2e9)
   }
 
   func testTheShareOfCallsThatLeaveARegionIsThatOfTheRemoteEndpoints() throws {
@@ -129,7 +187,9 @@ final class OwnWaitTests: XCTestCase {
       duration: 30s
       regions: [{ name: east, rtt: { west: 60ms } }, west]
       groups: [{ name: local, perRegion: 1 }]
-      federation: { preset: clustermesh, services: [{ name: web, endpoints: { east: 3, west: 1 } }] }
+      federation:
+        preset: clustermesh
+        services: [{ name: web, endpoints: { east: 3, west: 1 } }]
       load: { from: east, operation: call, arrivals: { poisson: 100/s } }
       """
     let found = try verdict(text)
@@ -138,16 +198,21 @@ final class OwnWaitTests: XCTestCase {
     XCTAssertEqual(share, 25, accuracy: 3)
     let local = try verdict(text, "run", "--set", "endpointChoice=localFirst")
     XCTAssertFalse(local.contains("go to west"), local)
+    let pinned = try verdict(text, "run", "--set", "load.endpointCluster=west")
+    XCTAssertTrue(pinned.contains("go to west, because their load asks"), pinned)
+    let remote = try verdict(text.replacing("east: 3, ", with: ""))
+    XCTAssertTrue(remote.contains("because it has no endpoint in east"), remote)
   }
 
   func testLeaderChangesAreCountedFromTheSecondOne() throws {
-    func text(crashes: Int) -> String {
+    func text(repeating: String) -> String {
       Self.twoSites + """
         load: { from: east, operation: put, arrivals: { poisson: 10/s } }
-        faults: [{ at: 10s, for: 5s, every: 20s, times: \(crashes), kind: crash, target: leader }]
+        faults: [{ at: 10s, for: 5s, \(repeating)kind: crash, target: leader }]
         """
     }
-    XCTAssertTrue(try verdict(text(crashes: 3)).contains("leader of etcd changes 3 times"))
-    XCTAssertFalse(try verdict(text(crashes: 1)).contains("leader of etcd changes"))
+    let repeated = try verdict(text(repeating: "every: 20s, times: 3, "))
+    XCTAssertTrue(repeated.contains("leader of etcd changes 3 times"))
+    XCTAssertFalse(try verdict(text(repeating: "")).contains("leader of etcd changes"))
   }
 }

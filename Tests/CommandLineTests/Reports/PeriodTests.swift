@@ -199,7 +199,7 @@ final class PeriodTests: XCTestCase {
     let screen = try screen(home, away)
     let patterns = [
       #"home \|#+[=.-]*\.+[=.-]*#+ b away \|#+ b home \|#+ a away \|#+[=.-]*\."#,
-      #"2 regions have downtime \(up to 1. s in b and c\), because clients cannot reach"#,
+      #"2 regions have downtime \(1. s in b and 1. s in c\), because clients cannot reach"#,
       "price is that away serves no write for 1. s in a",
     ]
     for pattern in patterns { XCTAssertTrue(screen.contains(try Regex(pattern)), screen) }
@@ -289,7 +289,7 @@ final class PeriodTests: XCTestCase {
       """
     let table: KeyValuePairs<String, String> = [
       Self.slowLink.replacing("600ms", with: "1800ms"): "adds to the link between a and c",
-      "faults: [{ at: 6s, for: 17s, kind: partition, isolate: c }]": "c-a, which is cut off",
+      "faults: [{ at: 6s, for: 17s, kind: partition, isolate: c }]": "cut off from the leader",
     ]
     for (fault, cause) in table {
       let lead = ReportSummary([try outcome(Self.stretched + load + fault)]).verdict().lead

@@ -142,7 +142,7 @@ final class SynchronizationReportTests: XCTestCase {
         let lag = report.findings.first { $0.hasPrefix("The replication lag reaches") }
         XCTAssertEqual(lag?.contains(cause), true, report.answer)
         // The workers do limit how fast the backlog drains afterward.
-        let ofFault = report.findings.filter { !$0.contains("lag after the fault") }
+        let ofFault = report.findings.filter { !$0.lowercased().contains("after the fault") }
         XCTAssertEqual(ofFault.joined().contains("worker pool"), workers == 1, fault)
         if workers == 1 { XCTAssertEqual(lag?.contains("in every receiving region"), true) }
       }

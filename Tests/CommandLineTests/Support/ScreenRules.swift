@@ -60,7 +60,10 @@ enum ScreenRules {
     XCTAssertLessThanOrEqual(height(low), max(23, height(least)), "\(context)\n\(low)")
     let words = low.replacing(/\s+/, with: " ")
     for (index, finding) in verdict.findings.enumerated() where index == 0 || finding.isRequired {
-      XCTAssertTrue(words.contains(finding.text), "\(finding.text)\(context)\n\(low)")
+      // A list of waits stands in for the first cause.
+      let text = index == 0 && finding.reason?.waits != nil ? finding.bare : finding.text
+      XCTAssertTrue(
+        words.contains(text) || words.contains(finding.text), "\(text)\(context)\n\(low)")
     }
     XCTAssertEqual(low.ranges(of: "Warning").count, whole.ranges(of: "Warning").count, context)
   }

@@ -39,16 +39,19 @@ extension Outcome {
   }
 
   private func reason(for flow: CallFlow) -> String? {
-    if settings[.replication, of: flow.service] != nil { return "where its primary is" }
-    if flow.isAllRemote { return "because it has no endpoint in \(withoutProvider(flow.region))" }
-    let isMesh = settings[.endpointChoice] == "all" && !hasData(.nodesTotal)
-    guard isMesh || settings[.routing, of: flow.service] == "any" && clusters.count == 1 else {
-      return nil
+    func balancing(by setting: Setting) -> String {
+      let words = "load balancing over all endpoints"
+      return Reason(RootCause(.setting(setting), words, setting, of: flow.service), in: self)
+        .detailed
     }
-    let setting: Setting = isMesh ? .endpointChoice : .routing
-    let cause = RootCause(
-      .setting(setting), "load balancing over all endpoints", setting, of: flow.service)
-    return Reason(cause, in: self).detailed
+    return switch flow.reason {
+    case .pinned: "because their load asks for that (`load.endpointCluster`)"
+    case .noEndpoint: "because it has no endpoint in \(withoutProvider(flow.region))"
+    case .primary: "where its primary is"
+    case .endpointChoice: balancing(by: .endpointChoice)
+    case .routing: balancing(by: .routing)
+    case nil: nil
+    }
   }
 }
 
@@ -61,6 +64,10 @@ private struct CallFlow {
   private var remote: [MetricRecord] { records.filter { $0.labels[.to] != region } }
   var isAllRemote: Bool { remote.count == records.count }
   var remoteRegions: [String] { remote.compactMap { $0.labels[.to] }.distinct }
+  /// The reason that the simulator has recorded for most of the remote calls.
+  var reason: RemoteCallReason? {
+    remote.max { $0.scalar < $1.scalar }?.labels[.kind].flatMap(RemoteCallReason.init)
+  }
   var remoteShare: Int64 {
     partsPerMillion(
       remote.reduce(0) { $0 &+ $1.scalar }, of: max(1, records.reduce(0) { $0 &+ $1.scalar }))

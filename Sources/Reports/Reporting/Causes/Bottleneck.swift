@@ -109,7 +109,7 @@ extension QueueKind {
     case .slowStart: named("TCP's slow start on \(links)", nil)
     case .packetLoss:
       named(
-        "packet loss on the link\(location)",
+        "packet loss on \(links)",
         outcome.settings[.faultLoss] == nil ? .loss : .faultLoss)
     }
   }

@@ -16,6 +16,7 @@ enum CauseKind: Hashable {
   case queue(QueueKind)
   case lag(LagCause)
   case renewal(RenewalObstacle)
+  case lease(LeaseWait)
   case call(CallFailure)
   case writeLoss(WriteLoss)
   /// A part of a latency, a recovery or a rollout.
@@ -44,6 +45,7 @@ enum CauseKind: Hashable {
     case .queue(let kind): kind.rawValue
     case .lag(let kind): kind.rawValue
     case .renewal(let kind): "renewal.\(kind.rawValue)"
+    case .lease(let kind): "lease.\(kind.rawValue)"
     case .call(let kind): "call.\(kind.rawValue)"
     case .writeLoss(let kind): "writeLoss.\(kind.rawValue)"
     case .latency(let factor): "latency.\(factor)"

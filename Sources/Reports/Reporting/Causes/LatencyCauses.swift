@@ -178,13 +178,16 @@ struct LatencyCauses {
     }
     let disk: Setting? = phase == .normal ? .disk : nil
     switch factor {
+    case .readBatch where !isKubernetes:
+      return named("the wait for the previous ReadIndex", .members)
     case .replication, .readBatch:
-      let decider = outcome.label(ofMember: split.deciders.first?.member ?? split.floor.decider)
+      // Under packet loss, for example, a farther member often completes the quorum.
+      let others = split.deciders.dropFirst().filter { $0.shareInPartsPerMillion >= 200_000 }
+      let members = [split.deciders.first?.member ?? split.floor.decider] + others.map(\.member)
+      let names = members.map(outcome.label(ofMember:))
+      let words = "the round trip for a quorum, from the leader to the member "
       return RootCause(
-        .latency(.replication),
-        "the round trip for a quorum, from the leader to the member \(decider)", .members,
-        naming: [decider]
-      )
+        .latency(.replication), words + names.joined(separator: " or "), .members, naming: names)
     case .leaderTrip:
       let title = phase != .normal && split.leaderChanged ? "new leader" : "etcd leader"
       return RootCause(

@@ -144,16 +144,8 @@ extension MeasuredCauses {
       let all = causes.isEmpty ? counts(of: .apiFailed, like: figure) : causes
       return Breakdown(row, subject, unit: .count, all.map(failedCommands))
     }
-    if !areFailuresDueToOutage, let found = Breakdown(row, subject, unit: .count, failures(figure))
-    {
-      return found
-    }
-    let elections = outcome.repeatedElections(in: .wholeRun)
-    let errors = counts(of: .errors, like: figure).map { part(for: $0[.kind] ?? "", $1, elections) }
-    // The timeouts of an outage have its cause.
-    return Breakdown(row, subject, unit: .count, errors).flatMap {
-      $0.cause.kind == .timeouts ? nil : $0
-    }
+    // The requests that fail in an outage have its cause.
+    return areFailuresDueToOutage ? nil : Breakdown(row, subject, unit: .count, failures(figure))
   }
 
   /// The time for which all requests would have to fail to give the share that has failed.
@@ -191,15 +183,7 @@ extension MeasuredCauses {
       if part.cause.kind == .timeouts, let queue { part.cause = queue }
       return part
     }
-    var stages = parts(ofStages: records, causes)
-    // The period of a fault includes the recovery, so these two are one story.
-    if let cut = stages.firstIndex(where: { $0.stage == .memberCutOff }),
-      let after = stages.firstIndex(where: { $0.stage == .reconnecting })
-    {
-      stages[cut].part.cause.words += StageCauses.thenReconnects
-      stages[after].part.cause = stages[cut].part.cause
-    }
-    return stages.map(\.part) + errors
+    return parts(ofStages: records, causes).map(\.part) + errors
   }
 
   /// Returns the part for one of etcd's errors, which repeated `elections` may explain.

@@ -178,6 +178,7 @@ package struct MeasuredCauses {
     case .changesNotCopied: uncopiedChanges(figure)
     case .emptyLookups: emptyLookups(figure)
     case .leasesLost: outcome.lostLeases(figure)
+    case .leaseBlocks: outcome.blockingLease(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil

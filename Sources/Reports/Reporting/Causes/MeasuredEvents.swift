@@ -32,16 +32,14 @@ struct MeasuredEvents {
     guard !harms.isEmpty else { return found }
     if card.isUnended(.apiDowntime) { found += outcome.remainingAlarm }
     found += outcome.returningAlarm + outcome.lateConnections
-    let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
-    if outcome.settings[.faultDiskDelay] == nil, elections > 0,
+    // The requests of kubectl have no waits of their own, which would show a stall.
+    let stall = outcome.hasData(.nodesTotal) ? outcome.histogram(.walFsync).max : 0
+    if outcome.settings[.faultDiskDelay] == nil, worst(.elections) > 0,
       stall >= outcome.duration(ofSetting: .electionTimeout) ?? .max
     {
       let disk = RootCause(
         .latency(.leaderDisk), "The disk stalls for up to \(PlainNumber.duration(stall))", .disk)
-      found.append(
-        "\(disk.textWithSetting(in: outcome)), which exceeds the election timeout, and etcd "
-          + "elects a new leader \(times(elections))."
-      )
+      found.append("\(disk.textWithSetting(in: outcome)), which exceeds the election timeout.")
     }
     if ClientExperience(outcome: outcome).hasClusterWithoutLeader {
       found.append("An etcd cluster never has a leader that a majority can reach.")
@@ -51,7 +49,6 @@ struct MeasuredEvents {
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
   func reason(for row: ScoreRow) -> Reason? {
-    if row == .leaseBlocks { return card[row].flatMap(outcome.reasonForBlockingLease) }
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
@@ -125,16 +122,6 @@ struct MeasuredEvents {
     return queue?.kind == .slowDisk ? .slowDisk : queue?.cause
   }
 
-  /// A sentence on a downtime that has only delayed requests; nil if there is none.
-  private var delayedRequests: String? {
-    let failed = outcome.total(.operationsFailed) &+ outcome.total(.apiFailed)
-    guard card.showsHarm(.apiDowntime), !card.isUnended(.apiDowntime), failed == 0,
-      outcome.hasData(.retransmissionWait)
-    else { return nil }
-    let longest = PlainNumber.duration(outcome.histogram(.retransmissionWait).max)
-    return "API requests wait up to \(longest) for TCP to retransmit, and none fails."
-  }
-
   /// Returns what the control plane went through, and what it did not do. The causes of the
   /// `explained` rows have been given already.
   func effects(besides explained: [ScoreRow]) -> [String] {
@@ -143,7 +130,7 @@ struct MeasuredEvents {
     let rollout =
       isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
     var found =
-      [rollout, newQuorum, delayedRequests].compactMap(\.self) + federationEvents
+      [rollout, newQuorum].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     found += neededReplicas
     guard outcome.hasData(.nodesTotal), !harms.isEmpty else { return found }

@@ -55,16 +55,15 @@ extension Outcome {
     ]
   }
 
-  /// Returns why the lease of `figure` has outlived its holder; nil if the run has ended first.
-  func reasonForBlockingLease(_ figure: ScoreFigure) -> Reason? {
-    guard !figure.isUnrecovered else { return nil }
-    let restarted = Labels(.kind, LeaseDelay.leaderChange.rawValue)
-    let isRestarted =
-      runs[figure.worstRun].histogram(.leaseAbandoned, filter: restarted)?.max == figure.value
-    let text =
-      isRestarted
-      ? "a new leader, which starts the TTL again" : "the wait for its TTL and its revocation"
-    return Reason(RootCause(.setting(.leaseTTL), text, .leaseTTL, naming: [text]), in: self)
+  /// Returns the waits of the dead holder's lease that has blocked others for longest.
+  func blockingLease(_ figure: ScoreFigure) -> Breakdown? {
+    let parts = LeaseWait.allCases.map { wait in
+      let time = runs[figure.worstRun].number(.abandonedLeaseWait, Labels(.kind, wait.rawValue))
+      return Breakdown.Part(wait.cause.text, wait.cause, time ?? 0)
+    }
+    var found = Breakdown(.leaseBlocks, "a dead holder's lease lasts\(figure.atLeast)", parts)
+    found?.hasOwnWaits = true
+    return found
   }
 
   /// Returns the leases of `figure` by what has held up their renewal. Results before 0.8 have

@@ -3,9 +3,6 @@ import FedsimText
 
 /// Gives the causes behind the stages of one harm of etcd's clients.
 struct StageCauses {
-  /// The end of the cause of a member that is cut off, if reconnecting adds to its harm.
-  static let thenReconnects: String = " and must then wait for TCP to retransmit"
-
   let facts: ClientExperience
   let scope: CauseScope
   /// The length of the harm in nanoseconds.
@@ -79,6 +76,8 @@ struct StageCauses {
     case .firstElection:
       return RootCause(
         .stage(stage), "the first election, which falls inside the measured time", .warmup)
+    case .detection where outcome.total(.elections, filter: scope.clusterFilter) == 0:
+      return RootCause(.stage(stage), "an unresponsive leader that no election has replaced", nil)
     case .detection:
       return RootCause(
         .stage(stage), "the followers' wait for the election timeout", .electionTimeout)
@@ -126,7 +125,8 @@ struct StageCauses {
     case .clientBackoff:
       RootCause(.stage(stage), "gRPC's backoff before the clients connect again", nil)
     case .clientTimeout
-    where outcome.settings[.keepAlive] != nil && !outcome.hasData(.keepAliveTimeouts):
+    where !outcome.hasData(.keepAliveTimeouts)
+      && (outcome.settings[.keepAlive] != nil || timeout == nil):
       RootCause(
         .stage(stage), agents: "clients", "keep their connection to an unresponsive member", nil)
     case .clientTimeout:

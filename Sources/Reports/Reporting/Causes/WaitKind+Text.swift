@@ -20,6 +20,8 @@ extension WaitKind {
       RootCause(.stage(.unreachable), "clients without a connection to a member", nil)
     case .fsync: RootCause(.latency(.leaderDisk), "slow WAL fsyncs\(place)", .disk)
     case .range: .range
+    case .shortTimeout:
+      RootCause(.setting(.clientTimeout), "requests that outlast their timeout", .clientTimeout)
     case .manyKeys:
       RootCause(.queue(.apply), "the apply loop\(place), which a change of many keys blocks", nil)
     case .conflicts: RootCause(.conflicts, "attempts that are repeated after a conflict", nil)
@@ -40,5 +42,19 @@ extension WaitKind {
     case .stage: 1
     default: 4
     }
+  }
+}
+
+extension LeaseWait {
+  var cause: RootCause {
+    let (words, setting): (String, Setting?) =
+      switch self {
+      case .noLeader: ("the time without an etcd leader, in which no lease expires", nil)
+      case .restart: ("a new leader, which starts the TTL again", nil)
+      case .ttl: ("its TTL", .leaseTTL)
+      case .minimumTTL: ("etcd's minimum TTL of 1.5 election timeouts", .electionTimeout)
+      case .revocation: ("the leader's queue of leases to revoke", nil)
+      }
+    return RootCause(.lease(self), words, setting)
   }
 }

@@ -8,7 +8,8 @@ struct ObjectFindings {
 
   /// For each scenario, its first read with an unexpected result, and then a request without an
   /// answer (the last that commits, or else the first), one that fails after a cut, its first stale
-  /// read and its first write that has lost a conflict. Each further cause of a stale lookup follows.
+  /// read and its first write that has lost a conflict. Each further cause of a stale lookup
+  /// follows.
   var harms: [VerdictLine] {
     runs.flatMap { source in
       source.clauses.map { clause in

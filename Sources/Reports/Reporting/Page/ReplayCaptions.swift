@@ -68,7 +68,8 @@ struct ReplayCaptions {
       }
     let faults = history.activeFaults(at: time)
     let clauses = faults.prefix(2).map { index -> String in
-      guard let fault = outcome.faults.dropFirst(index).first else { return "unknown" }
+      guard outcome.faults.indices.contains(index) else { return "unknown" }
+      let fault = outcome.faults[index]
       return outcome.withoutProvider(fault.clause.isEmpty ? fault.text : fault.clause)
     }
     if !clauses.isEmpty {

@@ -36,8 +36,8 @@ extension Headline {
   /// The sentence that the winner would have no lead without the waits for TCP after a cut; nil if
   /// it would. Those waits double with each retransmission, so they jump with the cut's length.
   private var leadByBackoff: VerdictLine? {
-    guard let lead = ranking.leads.first else { return nil }
-    let row = lead.row.isLag ? .lagLongest : lead.row.declaration.main ?? lead.row
+    guard let lead = ranking.leads.first, !lead.row.isNormal else { return nil }
+    let row = lead.row.isLag ? lead.row : lead.row.declaration.main ?? lead.row
     let waits = [lead.loser, ranking.winners[0]].compactMap { causes[$0].waits(of: row) }
     guard waits.count == 2, row.isClearlyWorse(waits[0].total, than: waits[1].total) else {
       return nil
@@ -45,8 +45,8 @@ extension Headline {
     let others = waits.map { $0.total &- $0.timeInBackoff }
     guard !row.isClearlyWorse(others[0], than: others[1]) else { return nil }
     var line = VerdictLine(
-      "that lead comes from TCP's backoff after the cut, and a slightly longer or shorter cut can "
-        + "reverse it")
+      "the winner's lead comes from TCP's backoff after the cut, and a slightly longer or shorter "
+        + "cut can remove or reverse it")
     (line.designs, line.need, line.isBeyondRows) = ([lead.loser], .required, true)
     return line
   }

@@ -162,8 +162,9 @@ package struct Statement {
     guard areNamed, Set(figures.map { row.text(of: $0.value) }).count > 1 else {
       return " (\(length)\(areNamed ? " in \(regions.listed)" : ""))"
     }
-    let lengths = figures.sorted { $0.value ?? 0 > $1.value ?? 0 }.map {
-      "\($0.isUnrecovered ? "at least " : "")\(row.text(of: $0.value)) in \(shortName($0.region ?? ""))"
+    let lengths = figures.sorted { $0.value ?? 0 > $1.value ?? 0 }.map { figure in
+      let time = (figure.isUnrecovered ? "at least " : "") + row.text(of: figure.value)
+      return "\(time) in \(shortName(figure.region ?? ""))"
     }
     return " (\(lengths.listed))"
   }

@@ -90,11 +90,12 @@ package struct FirstScreen {
     return []
   }
 
-  /// The stages of a single scenario's outage of users, if it has no dominant cause.
+  /// The stages of the recovery of pods, or of an outage of users that has no dominant cause.
   var stages: String {
     let all = report.isComparison ? [] : summary.causes[0].allBreakdowns.filter(\.hasSeveralParts)
     return all.first {
-      $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
+      $0.isRecovery && !$0.hasOwnWaits
+        || $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
     }?.summary ?? ""
   }
 

@@ -10,18 +10,26 @@ struct WaitList {
     let before: Int64
   }
 
+  private static let maxRows: Int = 4
   private static let barWidth: Int = 10
 
   private let breakdown: Breakdown
   private let rows: [Row]
+  /// The figure in nanoseconds, if the waits are within a fifth of it. Those of a percentile are
+  /// the mean of the requests around it.
+  private let figure: Int64?
 
-  init(_ breakdown: Breakdown, in outcome: Outcome, maxRows: Int = 4) {
+  /// A list that `isComplete` has every wait, and its own total.
+  init(_ breakdown: Breakdown, in outcome: Outcome, isComplete: Bool = false) {
     self.breakdown = breakdown
+    figure = breakdown.figure?.value.flatMap {
+      !isComplete && ($0 &- breakdown.total).magnitude <= $0 / 5 ? $0 : nil
+    }
     let parts = breakdown.parts
     let ranked = parts.indices.sorted { (parts[$1].growth, $0) < (parts[$0].growth, $1) }
     // A wait that is too short for a visible bar is left to the row "other".
-    let visible = ranked.filter { parts[$0].amount >= breakdown.total / 100 }
-    var rows = visible.prefix(maxRows).sorted().map { index in
+    let visible = ranked.filter { parts[$0].amount >= breakdown.total / 50 }
+    var rows = (isComplete ? ranked : Array(visible.prefix(Self.maxRows))).sorted().map { index in
       let (part, isMain) = (parts[index], index == breakdown.main)
       let cause = isMain ? breakdown.cause : part.cause
       let words = cause == .unexplained ? "not explained" : cause.textWithSetting(in: outcome)
@@ -31,12 +39,6 @@ struct WaitList {
     let before = rows.reduce(breakdown.usualTotal ?? 0) { $0 &- $1.before }
     rows.append(Row(words: "other", time: time, before: max(0, before)))
     self.rows = rows
-  }
-
-  /// The figure in nanoseconds, if the waits are within a fifth of it. Those of a percentile are
-  /// the mean of the requests around it.
-  private var figure: Int64? {
-    breakdown.figure?.value.flatMap { ($0 &- breakdown.total).magnitude <= $0 / 5 ? $0 : nil }
   }
 
   /// The time of each row, scaled to the figure.

@@ -23,8 +23,8 @@ struct TimeBreakdownChart {
   }
 
   private func parts(of breakdown: Breakdown, in outcome: Outcome) -> [Line] {
-    guard breakdown.hasOwnWaits else { return breakdown.lines(in: frame) }
-    let list = WaitList(breakdown, in: outcome, maxRows: .max)
+    guard breakdown.hasOwnWaits, !breakdown.row.isNormal else { return breakdown.lines(in: frame) }
+    let list = WaitList(breakdown, in: outcome, isComplete: true)
     return frame.titleLines(list.title) + list.lines(in: frame)
   }
 

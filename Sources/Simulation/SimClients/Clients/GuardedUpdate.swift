@@ -21,6 +21,6 @@ public struct GuardedUpdate: Sendable {
   /// Adds the latency of the current request, which `server` served and which ended at `end`.
   public mutating func addLatency(of times: RequestTimes, server: MemberID, until end: SimTime) {
     let parts = LatencySplit.parts(times, isRead: false, from: since, server: server, until: end)
-    latency = latency.isEmpty ? parts : zip(latency, parts).map(+)
+    latency = latency.isEmpty ? Array(parts) : zip(latency, parts).map(+)
   }
 }

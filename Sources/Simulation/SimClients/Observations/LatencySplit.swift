@@ -4,14 +4,12 @@ import FedsimRaftHost
 import FedsimResults
 import FedsimSimKernel
 
-/// Divides a latency into parts, indexed by `LatencyPart.rawValue`. Timestamps are clamped into
-/// ascending order, so the parts add up to the latency exactly even if a stage was skipped.
+/// Divides a latency into parts. Timestamps are clamped into ascending order, so the parts add up
+/// to the latency exactly even if a stage was skipped.
 public struct LatencySplit {
-  private static let zeros: [Int64] = LatencyPart.allCases.map { _ in 0 }
-
   private var position: SimTime
   private let end: SimTime
-  private var parts: [Int64] = zeros
+  private var parts: PartTimes = PartTimes()
 
   /// Starts a split at `start`, with the stages that every request passes before it is executed.
   private init(_ times: RequestTimes, from start: SimTime, until end: SimTime) {
@@ -24,7 +22,7 @@ public struct LatencySplit {
   /// Returns the parts of an operation that `server` served, from `start` until its `end`.
   public static func parts(
     of operation: Operation, from start: SimTime, server: MemberID, until end: SimTime
-  ) -> [Int64] {
+  ) -> PartTimes {
     let times = operation.times
     guard operation.kind == .lease else {
       let isRead = operation.kind.isLinearizableRead
@@ -43,7 +41,7 @@ public struct LatencySplit {
   /// Returns the parts of one linearizable read or write that was due at `start`.
   static func parts(
     _ times: RequestTimes, isRead: Bool, from start: SimTime, server: MemberID, until end: SimTime
-  ) -> [Int64] {
+  ) -> PartTimes {
     var split = LatencySplit(times, from: start, until: end)
     // Once the leader's reply has arrived, a follower waits only for its own disk.
     let afterReply: LatencyPart = times.leaderReplied > .zero ? .memberDisk : .commitNotice
@@ -75,7 +73,7 @@ public struct LatencySplit {
   public static func parts(
     of origin: ChangeLog.Origin, applied: SimTime, sent: SimTime, server: MemberID,
     until end: SimTime
-  ) -> [Int64] {
+  ) -> PartTimes {
     var split = LatencySplit(origin.times, from: origin.intended, until: end)
     split.addReplication(origin.times, origin.commit)
     split.advance(to: applied, origin.commit.leader == server ? .apply : .commitNotice)

@@ -59,14 +59,19 @@ public struct Congestion: Sendable {
     stalls[link].record(now - start, until: now, at: now)
   }
 
-  /// Returns the longest recent delay of each kind on `link` that had not ended at `start`.
-  package func delays(on link: Int, since start: SimTime) -> [(kind: WaitKind, length: SimDuration)]
-  {
-    let queues: [(WaitKind, RecentDelay)] = DelayCause.allCases.map {
-      (.queue($0.queue), recent[link * DelayCause.allCases.count + $0.rawValue])
-    }
-    let all = queues + [(.networkDelay, latePackets[link]), (.heldByTCP, stalls[link])]
-    return all.map { ($0, $1.longest(since: start)) }
+  /// Returns the longest recent delay by `cause` on `link` that had not ended at `start`.
+  package func delay(by cause: DelayCause, on link: Int, since start: SimTime) -> SimDuration {
+    recent[link * DelayCause.allCases.count + cause.rawValue].longest(since: start)
+  }
+
+  /// Returns the same for late packets.
+  package func lateness(on link: Int, since start: SimTime) -> SimDuration {
+    latePackets[link].longest(since: start)
+  }
+
+  /// Returns the same for the connections that a cut has stalled.
+  package func stall(on link: Int, since start: SimTime) -> SimDuration {
+    stalls[link].longest(since: start)
   }
 
   /// Records that `cause` has held up a message on `link` since `start`, and does so until `end`

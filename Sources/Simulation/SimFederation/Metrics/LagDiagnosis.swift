@@ -17,8 +17,7 @@ struct LagDiagnosis: Sendable {
   var usualCause: LagCause {
     switch setup.strategy.carrier {
     case .gossip: .gossip
-    case .list: .listInterval
-    case .watch, .push: .transit
+    case .list, .watch, .push: .transit
     }
   }
 
@@ -108,7 +107,7 @@ struct LagDiagnosis: Sendable {
     if isHubFull { return .quota }
     for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
     if !transport.silentUntil.isEmpty,
-      hops(of: link).flatMap({ [$0, $1] }).contains(where: { isSilent($0, transport) })
+      hops(of: link).flatMap({ [$0, $1] }).contains(where: { isSilent($0, transport, engine) })
     {
       return .silentMember
     }
@@ -161,10 +160,11 @@ struct LagDiagnosis: Sendable {
 
   /// Returns whether the agent of `cluster` waits for an etcd member that does not answer, or the
   /// hub for a call that such a member has taken.
-  private func isSilent(_ cluster: ClusterID, _ transport: FederationTransport) -> Bool {
+  func isSilent(_ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine) -> Bool {
     guard let end = transport.silentUntil[cluster] else { return false }
-    return end == .distantFuture
-      || transport.agents[setup.center].awaitsCall(to: cluster, sentBefore: end)
+    // A member can answer again before its timeout has passed.
+    if end == .distantFuture { return transport.hasSilentMember(cluster, engine) }
+    return transport.agents[setup.center].awaitsCall(to: cluster, sentBefore: end)
   }
 
   func isDown(
@@ -175,7 +175,9 @@ struct LagDiagnosis: Sendable {
 
   /// Returns what delays the hub's controllers; nil if nothing does.
   func hubLagCause(_ transport: FederationTransport, _ engine: Engine) -> LagCause? {
-    if transport.isTimingOut(setup.center) { return .silentMember }
+    if transport.isTimingOut(setup.center), isSilent(setup.center, transport, engine) {
+      return .silentMember
+    }
     return switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
@@ -188,7 +190,7 @@ struct LagDiagnosis: Sendable {
 
   /// Returns the fault that holds the hub's workers, or else that there are too few of them.
   private func causeOfBusyWorkers(_ transport: FederationTransport, _ engine: Engine) -> LagCause {
-    if transport.silentUntil.keys.contains(where: { isSilent($0, transport) }) {
+    if transport.silentUntil.keys.contains(where: { isSilent($0, transport, engine) }) {
       return .silentMember
     }
     if hasSlowDisk(setup.center, engine) { return .slowDisk }

@@ -17,7 +17,7 @@ package struct LagWait: Equatable, Sendable {
 
 /// What the missing copies wait for at one moment.
 package struct LagWaits: Sendable {
-  /// The wait of the changes that have no Work yet; nil if no change is missing, or there is no hub.
+  /// The wait of the changes that have no Work yet; nil without a hub or a missing change.
   package var atHub: LagWait?
   /// The wait of the other changes, on each link that lacks any.
   package var onLinks: [(link: FederationLink, wait: LagWait)] = []
@@ -28,11 +28,15 @@ extension LagDiagnosis {
   func wait(in hub: ClusterID, _ transport: FederationTransport, _ engine: Engine) -> LagWait {
     if let outage = outage(of: [hub], engine) { return outage }
     if !transport.isLeading(hub, engine) { return LagWait(.lag(.outage), at: hub) }
+    if isBlocked(hub, transport, engine) { return LagWait(.stage(.backendBlocked)) }
     if engine.groups[hub].isOutOfSpace { return LagWait(.lag(.quota)) }
-    if transport.silentUntil[hub] == .distantFuture { return LagWait(.lag(.silentMember)) }
+    if transport.isTimingOut(hub), isSilent(hub, transport, engine) {
+      return LagWait(.lag(.silentMember))
+    }
     if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
     let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
     let cause = hubLagCause(transport, engine) ?? usual
+    if cause == .silentMember { return waitForSilentMember(transport, engine) }
     return cause == .slowDisk ? LagWait(.queue(.slowDisk), at: hub) : LagWait(.lag(cause))
   }
 
@@ -40,16 +44,34 @@ extension LagDiagnosis {
   func wait(
     for cause: LagCause, on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> LagWait {
+    let clusters = hops(of: link).flatMap { [$0, $1] }
     switch cause {
     case .outage:
-      let clusters = hops(of: link).flatMap { [$0, $1] }
       if let outage = outage(of: clusters, engine) { return outage }
       if isPartitioned(link, transport, engine) { return LagWait(.partition) }
       return LagWait(.lag(.outage), at: clusters.first { !transport.isLeading($0, engine) })
+    case _ where clusters.contains { isBlocked($0, transport, engine) }:
+      return LagWait(.stage(.backendBlocked))
+    case .silentMember: return waitForSilentMember(transport, engine)
     case .slowDisk: return LagWait(.queue(.slowDisk), at: setup.center)
-    case .link: return LagWait(longestQueue(on: link, engine).map(WaitKind.queue) ?? .lag(.link))
+    case .link:
+      guard let queue = longestQueue(on: link, engine) else { return LagWait(.lag(.link)) }
+      return LagWait(queue == .packetLoss ? .lag(.retransmission) : .queue(queue))
     default: return LagWait(.lag(cause))
     }
+  }
+
+  /// Returns the wait for a member that does not answer, which can be in a third cluster.
+  private func waitForSilentMember(_ transport: FederationTransport, _ engine: Engine) -> LagWait {
+    let isHeld = transport.silentUntil.keys.contains { isBlocked($0, transport, engine) }
+    return LagWait(isHeld ? .stage(.backendBlocked) : .lag(.silentMember))
+  }
+
+  /// Returns whether the agent of `cluster` uses a member whose backend is held.
+  private func isBlocked(_ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine)
+    -> Bool
+  {
+    engine.members[transport.localMembers[cluster]].backendHeldUntil > engine.now
   }
 
   /// Returns the wait for the first of `clusters` that has no quorum, or else no leader.

@@ -13,12 +13,26 @@ struct LeaseObserver: Sendable {
   private var leases: [KeyLeaseID: (ttl: SimDuration, renewed: SimTime)] = [:]
   /// Those of them whose holders have died. Iterated only in sorted order.
   private var abandoned: Set<KeyLeaseID> = []
+  /// The waits of the longest of those that have ended.
+  private var longestWaits: TimeByCause<LeaseWait> = TimeByCause()
+  /// The latest time in which each cluster had no leader. Never iterated.
+  private var leaderless: [ClusterID: Range<SimTime>] = [:]
   /// The clusters that have lease holders, ascending.
   private let clusters: [ClusterID]
 
   init(_ context: ClientContext) {
     let loads = context.loads.filter { $0.plan.mix.contains { $0.operation == .lease } }
     clusters = Set(loads.map(\.cluster)).ordered()
+  }
+
+  /// Records that `cluster` has got a leader that a majority can reach, or has lost it.
+  mutating func record(hasLeader: Bool, in cluster: ClusterID, at now: SimTime) {
+    guard clusters.contains(cluster) else { return }
+    let since = leaderless[cluster].flatMap {
+      $0.upperBound == .distantFuture ? $0.lowerBound : nil
+    }
+    guard !hasLeader || since != nil else { return }
+    leaderless[cluster] = (since ?? now)..<(hasLeader ? now : .distantFuture)
   }
 
   mutating func consume(
@@ -48,7 +62,7 @@ struct LeaseObserver: Sendable {
   }
 
   /// Records the leases that have expired but have not been revoked when the run ends.
-  func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
+  mutating func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
     let expired = leases.filter { $0.value.renewed + $0.value.ttl < end }.keys
       .ordered { $0.rawValue < $1.rawValue }
     for cluster in clusters {
@@ -66,10 +80,13 @@ struct LeaseObserver: Sendable {
       results.count(.leasesPending, engine.plan.labels(cluster: cluster), Int64(pending.count))
       results.count(.leaseKeysExpired, engine.plan.labels(cluster: cluster), 0)
     }
+    for (wait, time) in longestWaits.parts where time > .zero {
+      results.count(.abandonedLeaseWait, Labels.none.with(kind: wait.rawValue), time.nanoseconds)
+    }
   }
 
   /// Records that `lease` lasted until `end`, and why it outlived its TTL.
-  private func recordExpiry(
+  private mutating func recordExpiry(
     of lease: KeyLeaseID, in cluster: ClusterID, at end: SimTime, _ engine: Engine,
     into results: inout RunRecords
   ) {
@@ -88,14 +105,28 @@ struct LeaseObserver: Sendable {
   }
 
   /// Records that the `lease` of a dead holder has blocked others until `end`.
-  private func recordAbandoned(
+  private mutating func recordAbandoned(
     _ lease: KeyLeaseID, in cluster: ClusterID, at end: SimTime, _ engine: Engine,
     into results: inout RunRecords
   ) {
-    guard let renewed = leases[lease]?.renewed else { return }
-    let elected = engine.groups[cluster].reachableLeader.flatMap { engine.runtimes[$0].electedAt }
-    let kind = elected ?? end > renewed ? LeaseDelay.leaderChange.rawValue : "ttl"
-    let labels = engine.plan.labels(cluster: cluster, kind: kind)
-    results.sample(.leaseAbandoned, labels, (end - renewed).nanoseconds)
+    guard let (ttl, renewed) = leases[lease] else { return }
+    let age = end - renewed
+    results.sample(.leaseAbandoned, engine.plan.labels(cluster: cluster), age.nanoseconds)
+    guard age > longestWaits.total else { return }
+    longestWaits.removeAll()
+    func add(_ time: SimDuration, to wait: LeaseWait) {
+      longestWaits.add(max(.zero, min(time, age - longestWaits.total)), to: wait)
+    }
+    if let gap = leaderless[cluster]?.clamped(to: renewed..<end) {
+      add(gap.upperBound - gap.lowerBound, to: .noLeader)
+    }
+    let leader = engine.groups[cluster].reachableLeader
+    if let elected = leader.flatMap({ engine.runtimes[$0].electedAt }), elected > renewed {
+      let extra = engine.plan.groups[cluster].electionTimeout
+      add(elected - renewed - longestWaits.total + extra, to: .restart)
+    }
+    let isRaised = !engine.plan.loads.contains { $0.shape.ttl == ttl }
+    add(ttl, to: isRaised ? .minimumTTL : .ttl)
+    add(age, to: .revocation)
   }
 }

@@ -82,7 +82,10 @@ extension ClientContext {
     if request.isWaitingForConnection, isBackingOff(request.client) { return .clientBackoff }
     if let stage = stageOfConnection(from: request.client, to: entry) { return stage }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
-      if hasAlternative { return .clientTimeout }
+      let isCutFromLeader =
+        needsLeader && entry == member && canServe(entry, load, needsLeader: false)
+        && leader.map { !engine.reaches(entry, from: $0) } == true
+      if hasAlternative { return isCutFromLeader ? .memberCutOff : .clientTimeout }
       if engine.runtimes[entry].isDraining, engine.isRunning(entry) { return .gracefulStop }
       if engine.runtimes[entry].startsAt != nil { return .startUp }
       let peers = engine.groups[engine.cluster(of: entry)].members
@@ -156,6 +159,7 @@ extension ClientContext {
 
   /// Returns what keeps `member` from following `leader`; nil if it does.
   func stage(of member: MemberIndex, under leader: MemberIndex) -> DowntimeStage? {
+    guard engine.isRunning(member) else { return .memberDown }
     if let obstacle = engine.obstacle(between: member, andLeader: leader) { return obstacle }
     guard engine.members[member].node.lead == .none else { return nil }
     let deposesLeader = engine.members[member].node.term > engine.members[leader].node.term

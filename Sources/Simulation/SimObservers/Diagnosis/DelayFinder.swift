@@ -19,10 +19,20 @@ struct RequestWait: Hashable, Sendable {
   }
 }
 
+/// The longest of some delays, or the first of several.
+struct LongestDelay {
+  private(set) var wait: RequestWait = RequestWait(.unexplained)
+  private(set) var length: SimDuration = .zero
+
+  mutating func include(_ length: SimDuration, of wait: @autoclosure () -> RequestWait) {
+    if length > self.length { (self.wait, self.length) = (wait(), length) }
+  }
+
+  mutating func include(_ other: LongestDelay) { include(other.length, of: other.wait) }
+}
+
 /// Finds what has recently held up a link or a member, and for how long.
 struct DelayFinder: Sendable {
-  typealias Delay = (wait: RequestWait, length: SimDuration)
-
   /// The time from which an fsync or a queue at a member is unusual.
   static let notableDelay: SimDuration = .milliseconds(10)
 
@@ -55,43 +65,78 @@ struct DelayFinder: Sendable {
     renewals[load].flatMap { $0.at >= start ? RequestWait(.renewal($0.obstacle)) : nil }
   }
 
-  /// Returns the delays since `start` on the link from one region to another.
-  func delays(from: Int, to: Int, since start: SimTime, _ engine: Engine) -> [Delay] {
+  /// Returns the longest delay since `start` on the link from one region to another.
+  func delay(
+    from: Int, to: Int, since start: SimTime, countsLatePackets: Bool = true, _ engine: Engine
+  ) -> LongestDelay {
     let link = from * engine.network.regionCount + to
-    let added: (WaitKind, SimDuration) = (
-      .queue(.linkDelay), slowdowns.delay(ofLink: link, since: start)
-    )
-    return ([added] + engine.network.congestion.delays(on: link, since: start)).map {
-      (RequestWait($0, between: from, and: to), $1)
+    var longest = LongestDelay()
+    func include(_ length: SimDuration, of kind: WaitKind) {
+      longest.include(length, of: RequestWait(kind, between: from, and: to))
     }
+    let added = slowdowns.delay(ofLink: link, since: start)
+    include(added, of: .queue(.linkDelay))
+    for cause in Congestion.DelayCause.allCases {
+      // Slow start consists of round trips, which the fault has made long.
+      let isDueToFault = cause == .slowStart && added >= OverloadMeter.saturatedWait
+      include(
+        engine.network.congestion.delay(by: cause, on: link, since: start),
+        of: .queue(isDueToFault ? .linkDelay : cause.queue))
+    }
+    if countsLatePackets {
+      include(engine.network.congestion.lateness(on: link, since: start), of: .networkDelay)
+    }
+    include(engine.network.congestion.stall(on: link, since: start), of: .heldByTCP)
+    return longest
   }
 
-  /// Returns the delays since `start` in the Raft loop of `member`.
-  func delays(inLoopOf member: MemberIndex, since start: SimTime, _ engine: Engine) -> [Delay] {
+  /// Returns the longest delay since `start` in the Raft loop of `member`.
+  func delay(inLoopOf member: MemberIndex, since start: SimTime, _ engine: Engine) -> LongestDelay {
+    let region = engine.region(of: member)
     let added = slowdowns.delay(ofDiskAt: member, since: start)
     let fsync = fsyncs[member].all.longest(since: start)
+    let queued = fsyncs[member].queued.longest(since: start)
+    var longest = LongestDelay()
+    longest.include(queued, of: RequestWait(.queue(.diskThroughput), between: region))
     // A fault explains an fsync if it has added most of its time.
-    let isSlowedDown = added * 2 >= fsync
-    let all: [(WaitKind, SimDuration)] = [
-      (.queue(.diskThroughput), fsyncs[member].queued.longest(since: start)),
-      isSlowedDown ? (.queue(.slowDisk), added) : (.fsync, fsync),
-      (.queue(.processor), engine.runtimes[member].processor.backlog(at: engine.now)),
-    ]
-    return all.map { (RequestWait($0, between: engine.region(of: member)), $1) }
+    if added * 2 >= fsync {
+      longest.include(added, of: RequestWait(.queue(.slowDisk), between: region))
+    } else {
+      longest.include(fsync, of: RequestWait(.fsync, between: region))
+    }
+    longest.include(processorQueue(of: member, engine))
+    return longest
   }
 
-  /// Returns the queues in which `member` now applies entries and builds responses.
-  func delays(inBackendOf member: MemberIndex, _ context: ClientContext) -> [Delay] {
-    let (now, cluster) = (context.now, context.engine.cluster(of: member))
+  func processorQueue(of member: MemberIndex, _ engine: Engine) -> LongestDelay {
+    var queue = LongestDelay()
+    let backlog = engine.runtimes[member].processor.backlog(at: engine.now)
+    queue.include(backlog, of: RequestWait(.queue(.processor), between: engine.region(of: member)))
+    return queue
+  }
+
+  /// Returns the queue in which `member` now builds its responses.
+  func responseQueue(of member: MemberIndex, _ context: ClientContext) -> LongestDelay {
+    var queue = LongestDelay()
+    queue.include(
+      context.servers[member].copying.backlog(at: context.now),
+      of: RequestWait(.queue(.largeValues), between: context.engine.region(of: member)))
+    return queue
+  }
+
+  /// Returns the longest of the queues in which `member` now applies entries and builds responses.
+  func delay(inBackendOf member: MemberIndex, _ context: ClientContext) -> LongestDelay {
+    let region = context.engine.region(of: member)
+    let perEntry = context.engine.plan.groups[context.engine.cluster(of: member)].machine.apply
     let unapplied =
       Int64(context.engine.members[member].committedIndex.rawValue)
       - Int64(context.engine.members[member].appliedIndex.rawValue)
-    let all: [(WaitKind, SimDuration)] = [
-      (.manyKeys, context.engine.members[member].changesDoneAt - now),
-      (.part(.apply), context.engine.plan.groups[cluster].machine.apply * unapplied),
-      (.queue(.largeValues), context.servers[member].copying.backlog(at: now)),
-    ]
-    return all.map { (RequestWait($0, between: context.engine.region(of: member)), $1) }
+    let manyKeys = context.engine.members[member].changesDoneAt - context.now
+    var longest = LongestDelay()
+    longest.include(manyKeys, of: RequestWait(.manyKeys, between: region))
+    longest.include(perEntry * unapplied, of: RequestWait(.part(.apply), between: region))
+    longest.include(responseQueue(of: member, context))
+    return longest
   }
 
   /// Returns what holds up `request` most, in a cluster that works; nil if nothing is saturated.
@@ -101,32 +146,51 @@ struct DelayFinder: Sendable {
     if request.kind == .lease, let found = obstacle(toRenewalsOf: request.load, since: start) {
       return found
     }
-    func between(_ one: Int, _ other: Int) -> [Delay] {
-      delays(from: one, to: other, since: start, context.engine)
-        + delays(from: other, to: one, since: start, context.engine)
+    let usesRaft = !request.kind.isSerializableRead
+    func onWay(to member: MemberIndex, from region: Int) -> LongestDelay {
+      let destination = context.engine.region(of: member)
+      var longest = delay(from: region, to: destination, since: start, context.engine)
+      longest.include(delay(from: destination, to: region, since: start, context.engine))
+      longest.include(
+        usesRaft
+          ? delay(inLoopOf: member, since: start, context.engine)
+          : processorQueue(of: member, context.engine))
+      return longest
     }
-    func onWay(to member: MemberIndex, from region: Int) -> [Delay] {
-      between(region, context.engine.region(of: member))
-        + delays(inLoopOf: member, since: start, context.engine)
-    }
-    let (member, client) = (request.member, context.loads[request.load].plan.region)
-    var all = onWay(to: member, from: client) + delays(inBackendOf: member, context)
+    let member = request.member
+    var longest = onWay(to: member, from: context.loads[request.load].plan.region)
+    longest.include(delay(inBackendOf: member, context))
     let cluster = context.engine.cluster(of: member)
-    if request.kind.isSerializableRead {
-      all.removeAll { [.fsync, .queue(.slowDisk), .queue(.diskThroughput)].contains($0.wait.kind) }
-    } else if let leader = context.engine.groups[cluster].reachableLeader {
-      if leader != member { all += onWay(to: leader, from: context.engine.region(of: member)) }
+    if usesRaft, let leader = context.engine.groups[cluster].reachableLeader {
+      if leader != member {
+        longest.include(onWay(to: leader, from: context.engine.region(of: member)))
+      }
       // The quorum is complete when the faster half of the followers has answered.
       let members = context.engine.groups[cluster].members
       let followers = members.filter { $0 != leader && context.engine.reaches($0, from: leader) }
-        .compactMap { Self.longest(of: onWay(to: $0, from: context.engine.region(of: leader))) }
-      all += followers.ordered { $0.length < $1.length }.prefix(members.count / 2).suffix(1)
+        .map { onWay(to: $0, from: context.engine.region(of: leader)) }
+      let fasterHalf = followers.ordered { $0.length < $1.length }.prefix(members.count / 2)
+      if let decider = fasterHalf.last { longest.include(decider) }
     }
-    return Self.longest(of: all).flatMap {
-      $0.length >= OverloadMeter.saturatedWait ? $0.wait : nil
-    }
+    if longest.length >= OverloadMeter.saturatedWait { return longest.wait }
+    return hasShortTimeout(request, context) ? RequestWait(.shortTimeout) : nil
   }
 
-  /// Returns the longest of `delays`, or the first of several.
-  static func longest(of delays: [Delay]) -> Delay? { delays.max { $0.length < $1.length } }
+  /// Returns whether `request` can time out although no queue on its way is saturated.
+  private func hasShortTimeout(_ request: RequestSnapshot, _ context: ClientContext) -> Bool {
+    let (load, group) = (
+      context.loads[request.load].plan, context.engine.cluster(of: request.member)
+    )
+    guard let timeout = load.timeout, request.kind != .lease else { return false }
+    let server = context.engine.region(of: request.member)
+    let leader =
+      context.engine.groups[group].reachableLeader.map { context.engine.region(of: $0) } ?? server
+    let followers = context.engine.groups[group].members.map {
+      context.engine.plan.roundTrip(leader, context.engine.region(of: $0))
+    }
+    let toLeader =
+      context.engine.plan.roundTrip(load.region, server)
+      + context.engine.plan.roundTrip(server, leader)
+    return timeout < toLeader + (followers.max() ?? .zero) + OverloadMeter.saturatedWait
+  }
 }

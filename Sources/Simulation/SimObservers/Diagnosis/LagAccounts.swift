@@ -91,7 +91,7 @@ struct LagAccounts: Sendable {
   /// Gives a slow link or disk the time for which the copy has traveled longer than is usual.
   private mutating func assignTime(to slow: LagWait, whichAdds added: SimDuration, pair: Int) {
     guard usual == Self.transit else {
-      // The wait for a round or a list varies by itself. Only one trip or commit follows it.
+      // The wait for a round of gossip varies by itself. Only one trip or commit follows it.
       return waits.move(min(waits[usual], added * 2), from: usual, to: slow)
     }
     let before = accounts[pair * 2][RunPart(.normal, .outside)]

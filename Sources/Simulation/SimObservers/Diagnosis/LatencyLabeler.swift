@@ -45,14 +45,15 @@ struct LatencyLabeler {
   private let path: RequestPath
   private let start: SimTime
   /// The notable time in each part, beyond the median delay of its trip, that has no label yet.
-  private var excess: [SimDuration]
+  private var excess: PartTimes = PartTimes()
   private(set) var labeled: TimeByCause<Relabeling> = TimeByCause()
 
   /// Takes the `parts` of a request that was due at `start`. Fails if none of them is notable.
   @inline(__always) init?(
-    _ parts: [Int64], since start: SimTime, _ path: RequestPath, _ engine: Engine
+    _ parts: PartTimes, since start: SimTime, _ path: RequestPath, _ engine: Engine
   ) {
-    (self.path, self.start, excess) = (path, start, [])
+    (self.path, self.start) = (path, start)
+    var isNotable = false
     for index in parts.indices where parts[index] > Self.jitter.nanoseconds {
       guard let part = LatencyPart(rawValue: index) else { continue }
       var (median, isTrip) = (SimDuration.zero, false)
@@ -64,14 +65,17 @@ struct LatencyLabeler {
       guard rest > (isTrip ? max(Self.jitter, median / 5) : DelayFinder.notableDelay) else {
         continue
       }
-      if excess.isEmpty { excess = parts.map { _ in .zero } }
-      excess[index] = rest
+      (excess[index], isNotable) = (rest.nanoseconds, true)
     }
-    if excess.isEmpty { return nil }
+    guard isNotable else { return nil }
   }
 
   /// The time by which a trip is often late. So is a fifth of its median.
   private static var jitter: SimDuration { .milliseconds(2) }
+
+  private func excess(in part: LatencyPart) -> SimDuration {
+    SimDuration(nanoseconds: excess[part.rawValue])
+  }
 
   /// Calls `visit` with the regions of each link that `part` crosses.
   @inline(__always) private func forEachHop(
@@ -103,17 +107,17 @@ struct LatencyLabeler {
 
   /// Gives `wait` up to `time` of the excess in `part`.
   mutating func assign(_ time: SimDuration, of part: LatencyPart, to wait: RequestWait) {
-    let time = min(time, excess[part.rawValue])
+    let time = min(time, excess(in: part))
     guard time > .zero else { return }
-    excess[part.rawValue] = excess[part.rawValue] - time
+    excess[part.rawValue] -= time.nanoseconds
     labeled.add(time, to: Relabeling(part: part, wait: wait))
   }
 
   /// Gives `wait`, which has stopped the request wherever it was, `time` of the longest parts.
   mutating func assign(_ time: SimDuration, to wait: RequestWait) {
     var rest = time
-    for part in LatencyPart.allCases.ordered(by: { excess[$0.rawValue] > excess[$1.rawValue] }) {
-      let own = min(rest, excess[part.rawValue])
+    for part in LatencyPart.allCases.ordered(by: { excess(in: $0) > excess(in: $1) }) {
+      let own = min(rest, excess(in: part))
       assign(own, of: part, to: wait)
       rest = rest - own
     }
@@ -133,64 +137,88 @@ struct LatencyLabeler {
 
   /// Gives the rest of each part to the longest delay on its links and at its members.
   mutating func assignDelays(_ finder: DelayFinder, _ context: ClientContext) {
-    for part in LatencyPart.allCases where excess[part.rawValue] > .zero {
-      var delays: [DelayFinder.Delay] = []
+    for part in LatencyPart.allCases where excess(in: part) > .zero {
+      if !finder.slowdowns.isEmpty { assignAddedDelays(of: part, finder.slowdowns, context.engine) }
+      var (longest, isTrip) = (LongestDelay(), false)
       forEachHop(of: part, context.engine) { from, to in
-        delays += finder.delays(from: from, to: to, since: start, context.engine)
+        longest.include(finder.delay(from: from, to: to, since: start, context.engine))
+        isTrip = true
       }
-      for (wait, added) in delays where wait.kind == .queue(.linkDelay) {
-        assign(added + added / 5, of: part, to: wait)
-      }
-      let (rest, isTrip) = (excess[part.rawValue], !delays.isEmpty)
-      delays += delaysAtMembers(in: part, finder, context)
-      if let longest = DelayFinder.longest(of: delays), longest.length.explains(rest) {
-        // These only repeat what the part says.
-        let isUsual = longest.wait.kind == .part(.apply) || !isTrip && longest.wait.kind == .fsync
-        if !isUsual { assign(rest, of: part, to: longest.wait) }
+      longest.include(delayAtMembers(in: part, finder, context))
+      let rest = excess(in: part)
+      if longest.length.explains(rest) {
+        // The first two only repeat what the part says.
+        switch longest.wait.kind {
+        case .part(.apply): break
+        case .fsync where !isTrip: break
+        default: assign(rest, of: part, to: longest.wait)
+        }
       } else if isTrip || part.isOfDisk && rest > DelayFinder.notableDelay * 2 {
         assign(rest, of: part, to: RequestWait(.unexplained))
       }
     }
   }
 
-  /// Returns the delays that can hold up `part`, apart from those on the links that it crosses.
-  private func delaysAtMembers(
-    in part: LatencyPart, _ finder: DelayFinder, _ context: ClientContext
-  )
-    -> [DelayFinder.Delay]
+  /// Labels the time that faults have added to the links of `part`.
+  private mutating func assignAddedDelays(
+    of part: LatencyPart, _ slowdowns: Slowdowns, _ engine: Engine
+  ) {
+    var hops: [(from: Int, to: Int)] = []
+    forEachHop(of: part, engine) { hops.append(($0, $1)) }
+    for (from, to) in hops {
+      let added = slowdowns.delay(ofLink: from * engine.network.regionCount + to, since: start)
+      assign(
+        added + added / 5, of: part, to: RequestWait(.queue(.linkDelay), between: from, and: to))
+    }
+  }
+
+  /// Returns the longest delay that can hold up `part`, apart from the links that it crosses.
+  private func delayAtMembers(in part: LatencyPart, _ finder: DelayFinder, _ context: ClientContext)
+    -> LongestDelay
   {
-    func loop(_ member: MemberIndex) -> [DelayFinder.Delay] {
-      finder.delays(inLoopOf: member, since: start, context.engine)
+    var longest = LongestDelay()
+    func includeLoop(of member: MemberIndex) {
+      longest.include(finder.delay(inLoopOf: member, since: start, context.engine))
     }
-    func link(from member: MemberIndex, to region: Int) -> [DelayFinder.Delay] {
+    func includeBackend() { longest.include(finder.delay(inBackendOf: path.responder, context)) }
+    func includeLink(from member: MemberIndex, to region: Int) {
       // A sender keeps the backlog of a slow link, but not that of a single late packet.
-      finder.delays(
-        from: context.engine.region(of: member), to: region, since: start, context.engine
-      ).filter { $0.wait.kind != .networkDelay }
+      let own = context.engine.region(of: member)
+      longest.include(
+        finder.delay(from: own, to: region, since: start, countsLatePackets: false, context.engine))
     }
-    let backend = finder.delays(inBackendOf: path.responder, context)
     switch part {
-    case .clientWait, .noLeader, .clientLink, .reply, .eventLink: return []
+    case .clientWait, .noLeader, .clientLink, .reply, .eventLink: break
     case .serving:
-      return (loop(path.server) + backend).filter {
-        [.queue(.processor), .queue(.largeValues)].contains($0.wait.kind)
-      }
-    case .forwarding: return loop(path.leader)
-    case .replication, .readBatch: return loop(path.leader) + loop(path.decider) + loop(path.server)
-    case .commitNotice: return loop(path.leader) + loop(path.responder) + backend
+      longest.include(finder.processorQueue(of: path.server, context.engine))
+      longest.include(finder.responseQueue(of: path.responder, context))
+    case .forwarding: includeLoop(of: path.leader)
+    case .replication, .readBatch:
+      includeLoop(of: path.leader)
+      includeLoop(of: path.decider)
+      includeLoop(of: path.server)
+    case .commitNotice:
+      includeLoop(of: path.leader)
+      includeLoop(of: path.responder)
+      includeBackend()
     case .leaderQueueAndDisk:
-      return loop(path.leader)
-        + link(from: path.leader, to: context.engine.region(of: path.decider))
-    case .followerDisk: return loop(path.decider)
-    case .memberDisk: return loop(path.server) + backend
+      includeLoop(of: path.leader)
+      includeLink(from: path.leader, to: context.engine.region(of: path.decider))
+    case .followerDisk: includeLoop(of: path.decider)
+    case .memberDisk:
+      includeLoop(of: path.server)
+      includeBackend()
     case .apply:
+      includeLoop(of: path.responder)
+      includeBackend()
       let manyKeys = min(context.engine.members[path.responder].changesDoneAt, context.now) - start
       let region = context.engine.region(of: path.responder)
-      return loop(path.responder) + backend + [(RequestWait(.manyKeys, between: region), manyKeys)]
+      longest.include(manyKeys, of: RequestWait(.manyKeys, between: region))
     case .fanOut:
-      return link(from: path.responder, to: path.recipient)
-        + backend.filter { $0.wait.kind == .queue(.largeValues) }
+      includeLink(from: path.responder, to: path.recipient)
+      longest.include(finder.responseQueue(of: path.responder, context))
     }
+    return longest
   }
 }
 

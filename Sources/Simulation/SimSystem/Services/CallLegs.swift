@@ -74,10 +74,12 @@ struct CallLegs: Sendable {
   func finish(_ engine: Engine) {
     for (index, counts) in served.enumerated() {
       let (load, service) = index.quotientAndRemainder(dividingBy: serviceCount)
+      let (caller, called) = (engine.plan.loads[load], engine.plan.services[service])
       for (region, count) in counts.enumerated() where count > 0 {
-        let labels = engine.plan.labels(region: engine.plan.loads[load].region, to: region)
-          .adding(.load, engine.plan.loads[load].name).adding(
-            .service, engine.plan.services[service].name)
+        let reason = engine.plan.reasonForRemoteCalls(of: caller, to: called)
+        let kind = region == caller.region ? nil : reason?.rawValue
+        let place = engine.plan.labels(region: caller.region, to: region, kind: kind)
+        let labels = place.adding(.load, caller.name).adding(.service, called.name)
         engine.emit(.count(.callsServedIn, labels, count))
       }
     }
