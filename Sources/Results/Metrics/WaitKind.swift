@@ -23,6 +23,8 @@ package enum WaitKind: Hashable, Sendable {
   case conflicts
   /// The clients give up sooner than the distance lets a request succeed.
   case shortTimeout
+  /// A member forwarded the request to a leader that was then replaced, and passed it on late.
+  case formerLeader
   case unexplained
 
   package static let ofRequests: [WaitKind] =
@@ -33,7 +35,7 @@ package enum WaitKind: Hashable, Sendable {
     + [.partition, .stage(.noQuorum), .stage(.election), .stage(.backendBlocked)]
   private static let ownOfRequests: [WaitKind] = [
     .networkDelay, .heldByTCP, .noConnection, .fsync, .range, .manyKeys, .conflicts, .shortTimeout,
-    .unexplained,
+    .formerLeader, .unexplained,
   ]
 
   /// The label in results. Within `ofRequests` or `ofChanges`, it has one meaning.

@@ -79,6 +79,7 @@ struct CauseEvidence {
     case .latency(.serving): design.text.contains(/processing|Range/)
     case .latency, .apiServerTrip, .leg, .lookups: has(.wanBytes) || has(.zoneBytes)
     case .conflicts: has(.conflicts)
+    case .formerLeader: campaigns > 0
     case .renewal: design.text.contains("operation: lease") && hasFault("kind", in: row)
     case .lease: outcome.hasData(.leaseAbandoned)
     case .networkDelay: !design.text.contains("jitter: none")

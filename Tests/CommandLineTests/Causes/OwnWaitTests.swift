@@ -103,6 +103,43 @@ final class OwnWaitTests: XCTestCase {
     XCTAssertEqual(try XCTUnwrap(Double(quorum.1)), 25, accuracy: 3)
   }
 
+  func testAReadThatWaitsForAFollowersDiskIsExplained() throws {
+    let found = try verdict(
+      """
+      duration: 40s
+      regions: [sa-east-1, ap-southeast-2]
+      groups: [{ name: etcd, members: { sa-east-1: 2, ap-southeast-2: 1 }, leader: sa-east-1 }]
+      load:
+        - { from: everywhere, operation: linearizableGet, arrivals: { poisson: 50/s } }
+        - { from: sa-east-1, operation: put, arrivals: { poisson: 30/s } }
+      faults: [{ at: 15s, for: 15s, kind: slowDisk, target: ap-southeast-2, extra: 300ms }]
+      """)
+    XCTAssertTrue(found.contains("the slowed-down disk in ap-southeast-2"), found)
+    // Neither is the round trip between two zones of sa-east-1, which takes almost 3 ms.
+    XCTAssertFalse(found.contains("not explained"), found)
+  }
+
+  func testClientsWhoseRequestHasFailedDoNotWaitForTheCrashedMember() throws {
+    // The crash resets the write that is in flight, and the next one is due 4 s later.
+    let found = try verdict(
+      Self.twoSites + """
+        load: { from: east, operation: put, arrivals: { fixed: 0.25/s } }
+        faults: [{ at: 20001ms, for: 20s, kind: crash, target: leader }]
+        """)
+    XCTAssertTrue(found.contains("the pause until the clients' next request"), found)
+    XCTAssertFalse(found.contains("unresponsive member"), found)
+  }
+
+  func testAWriteThatWasForwardedToAPausedLeaderWaitsForIt() throws {
+    let report = try PrintedReport.of(
+      Self.twoSites + """
+        load: { from: west, operation: put, arrivals: { poisson: 50/s } }
+        faults: [{ at: 20s, for: 5s, kind: pause, target: leader }]
+        """)
+    let waits = try XCTUnwrap(report.cause(of: "writeTailInFault"), report.screen)
+    XCTAssertEqual(waits.kind, "formerLeader", report.screen)
+  }
+
   func testTheWayOfAFullListIsNotCountedAsItsInterval() throws {
     let text = federation("strategy: snapshotDiff", rate: "3/s", fault: "")
       .replacing("fixed", with: "poisson").replacing("c: 60ms", with: "c: 300ms")

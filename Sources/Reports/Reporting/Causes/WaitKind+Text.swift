@@ -24,6 +24,8 @@ extension WaitKind {
       RootCause(.setting(.clientTimeout), "requests that outlast their timeout", .clientTimeout)
     case .manyKeys:
       RootCause(.queue(.apply), "the apply loop\(place), which a change of many keys blocks", nil)
+    case .formerLeader:
+      RootCause(.formerLeader, "a former leader, to which the requests had been forwarded", nil)
     case .conflicts: RootCause(.conflicts, "attempts that are repeated after a conflict", nil)
     }
   }

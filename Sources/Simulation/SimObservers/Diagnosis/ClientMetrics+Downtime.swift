@@ -85,6 +85,7 @@ extension ClientContext {
       let isCutFromLeader =
         needsLeader && entry == member && canServe(entry, load, needsLeader: false)
         && leader.map { !engine.reaches(entry, from: $0) } == true
+      if hasAlternative, request.failure != nil, !engine.members[entry].isUp { return .clientPause }
       if hasAlternative { return isCutFromLeader ? .memberCutOff : .clientTimeout }
       if engine.runtimes[entry].isDraining, engine.isRunning(entry) { return .gracefulStop }
       if engine.runtimes[entry].startsAt != nil { return .startUp }

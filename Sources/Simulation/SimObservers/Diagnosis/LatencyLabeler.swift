@@ -58,7 +58,10 @@ struct LatencyLabeler {
       guard let part = LatencyPart(rawValue: index) else { continue }
       var (median, isTrip) = (SimDuration.zero, false)
       forEachHop(of: part, engine) { from, to in
-        median += engine.plan.links[from * engine.network.regionCount + to].oneWay
+        median +=
+          from == to
+          ? engine.plan.regions[from].interZone / 2
+          : engine.plan.links[from * engine.network.regionCount + to].oneWay
         isTrip = true
       }
       let rest = SimDuration(nanoseconds: parts[index]) - median
@@ -153,6 +156,9 @@ struct LatencyLabeler {
         case .fsync where !isTrip: break
         default: assign(rest, of: part, to: longest.wait)
         }
+      } else if part == .forwarding, context.engine.runtimes[path.leader].electedAt ?? .zero > start
+      {
+        assign(rest, of: part, to: RequestWait(.formerLeader))
       } else if isTrip || part.isOfDisk && rest > DelayFinder.notableDelay * 2 {
         assign(rest, of: part, to: RequestWait(.unexplained))
       }
@@ -192,7 +198,9 @@ struct LatencyLabeler {
     case .serving:
       longest.include(finder.processorQueue(of: path.server, context.engine))
       longest.include(finder.responseQueue(of: path.responder, context))
-    case .forwarding: includeLoop(of: path.leader)
+    case .forwarding:
+      includeLoop(of: path.leader)
+      includeLoop(of: path.server)
     case .replication, .readBatch:
       includeLoop(of: path.leader)
       includeLoop(of: path.decider)
