@@ -71,7 +71,7 @@ struct CauseEvidence {
     case .queue(.processor): design.text.contains("processing")
     case .queue(.window), .queue(.slowStart), .queue(.bandwidth): has(.wanBytes)
     case .rangeTime, .queue(.largeValues): design.text.contains("Range")
-    case .queue, .latency(.apply), .latency(.leaderDisk), .latency(.followerDisk),
+    case .queue, .slowFsync, .latency(.apply), .latency(.leaderDisk), .latency(.followerDisk),
       .latency(.memberDisk):
       hasWrites
     case .latency(.noLeader): campaigns > 0

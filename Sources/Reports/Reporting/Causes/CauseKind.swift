@@ -25,7 +25,7 @@ enum CauseKind: Hashable {
   case pod(PodStage)
   case failover(FailoverStage)
   case rollout(RolloutStage)
-  case rangeTime, conflicts, apiServerTrip, lookups, networkDelay, formerLeader
+  case rangeTime, conflicts, apiServerTrip, lookups, networkDelay, formerLeader, slowFsync
   /// Elections that repeat, or that replace a leader which still works.
   case unstableLeader
   /// An error that requests have got.

@@ -18,7 +18,7 @@ extension WaitKind {
     case .heldByTCP: .retransmission
     case .noConnection:
       RootCause(.stage(.unreachable), "clients without a connection to a member", nil)
-    case .fsync: RootCause(.latency(.leaderDisk), "slow WAL fsyncs\(place)", .disk)
+    case .fsync: RootCause(.slowFsync, "slow WAL fsyncs\(place)", .disk)
     case .range: .range
     case .shortTimeout:
       RootCause(.setting(.clientTimeout), "requests that outlast their timeout", .clientTimeout)

@@ -23,9 +23,24 @@ struct TimeBreakdownChart {
   }
 
   private func parts(of breakdown: Breakdown, in outcome: Outcome) -> [Line] {
-    guard breakdown.hasOwnWaits, !breakdown.row.isNormal else { return breakdown.lines(in: frame) }
+    guard breakdown.hasOwnWaits else { return breakdown.lines(in: frame) }
+    guard !breakdown.row.isNormal else { return joiningRareDelays(of: breakdown).lines(in: frame) }
     let list = WaitList(breakdown, in: outcome, isComplete: true)
     return frame.titleLines(list.title) + list.lines(in: frame)
+  }
+
+  /// Returns a usual latency with one part for the delays that are too short for a visible bar.
+  /// Their titles are whole phrases, which would leave no room for the bars of the other parts.
+  private func joiningRareDelays(of breakdown: Breakdown) -> Breakdown {
+    func isRare(_ part: Breakdown.Part) -> Bool {
+      part.title == part.cause.text && part.amount < breakdown.total / 50
+    }
+    let rare = Breakdown.Part("rare delays", .unexplained, breakdown.parts.filter(isRare).sum)
+    guard rare.amount > 0 else { return breakdown }
+    var joined = breakdown
+    joined.parts = breakdown.parts.filter { !isRare($0) } + [rare]
+    joined.main = joined.parts.firstIndex { $0.cause == breakdown.parts[breakdown.main].cause } ?? 0
+    return joined
   }
 
   /// Returns the note that the Lease renewals of quiet nodes were skipped; empty if none were.
