@@ -87,21 +87,9 @@ extension ClientContext {
         && leader.map { !engine.reaches(entry, from: $0) } == true
       if hasAlternative, request.failure != nil, !engine.members[entry].isUp { return .clientPause }
       if hasAlternative { return isCutFromLeader ? .memberCutOff : .clientTimeout }
-      if engine.runtimes[entry].isDraining, engine.isRunning(entry) { return .gracefulStop }
-      if engine.runtimes[entry].startsAt != nil { return .startUp }
-      let peers = engine.groups[engine.cluster(of: entry)].members
-      let isPinned = clients[load.client].endpoints.members.count < peers.count
-      let needsOwnLeader = needsLeader && entry == member
-      let hasUnusedPeer = peers.contains { peer in
-        leader == nil && needsOwnLeader
-          ? canServe(peer, load, needsLeader: false) && engine.reachesQuorum(peer)
-          : canServe(peer, load, needsLeader: needsOwnLeader)
-      }
-      guard isPinned, hasUnusedPeer else { return .unreachable }
-      let isCutOff =
-        needsOwnLeader
-        && !(leader.map { engine.reaches(entry, from: $0) } ?? engine.reachesQuorum(entry))
-      return isCutOff && canServe(entry, load, needsLeader: false) ? .memberCutOff : .pinnedMember
+      return stage(
+        ofOnlyMember: entry, of: load, needsOwnLeader: needsLeader && entry == member, under: leader
+      )
     }
     if entry != member, let path = federation?.path(from: engine.cluster(of: entry), to: cluster),
       engine.network.isCut(path) || !engine.members[member].isUp
@@ -123,6 +111,27 @@ extension ClientContext {
     }
     if request.failure != nil { return .clientPause }
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  /// Returns why `entry` cannot serve the clients of `load`, which have no other member to turn to.
+  private func stage(
+    ofOnlyMember entry: MemberIndex, of load: LoadIndex, needsOwnLeader: Bool,
+    under leader: MemberIndex?
+  ) -> DowntimeStage {
+    if engine.runtimes[entry].isDraining, engine.isRunning(entry) { return .gracefulStop }
+    if engine.runtimes[entry].startsAt != nil { return .startUp }
+    let peers = engine.groups[engine.cluster(of: entry)].members
+    let isPinned = clients[load.client].endpoints.members.count < peers.count
+    let hasUnusedPeer = peers.contains { peer in
+      leader == nil && needsOwnLeader
+        ? canServe(peer, load, needsLeader: false) && engine.reachesQuorum(peer)
+        : canServe(peer, load, needsLeader: needsOwnLeader)
+    }
+    guard isPinned, hasUnusedPeer else { return .unreachable }
+    let isCutOff =
+      needsOwnLeader
+      && !(leader.map { engine.reaches(entry, from: $0) } ?? engine.reachesQuorum(entry))
+    return isCutOff && canServe(entry, load, needsLeader: false) ? .memberCutOff : .pinnedMember
   }
 
   /// Returns whether a new leader would serve `request`. Otherwise it waits for the end of a cut.
