@@ -75,9 +75,14 @@ struct BlamedSettings {
     }
   }
 
+  private func bestValue(of setting: Setting) -> String? {
+    // KubeFed's first retry comes after 5 s, and the longest backoff cannot be shorter.
+    setting == .retryBackoff && design.text.contains("kubefed") ? "5s" : Self.bestValues[setting]
+  }
+
   private func checkIsAccepted(_ cause: RootCause) {
     guard let key = cause.setting(in: causes.outcome) else { return }
-    let value = cause.setting.flatMap { Self.bestValues[$0] } ?? "1ms"
+    let value = cause.setting.flatMap(bestValue) ?? "1ms"
     let read = ScenarioReader.read(
       bytes: Array(design.text.utf8), name: "random.yaml", overrides: ["\(key)=\(value)"])
     // Only the key is in question here, and not the value.
@@ -132,6 +137,7 @@ struct BlamedSettings {
       }
       let room = design.text.contains("maxPods: 5") ? Int(nodes) * 5 - others.reduce(0, +) : .max
       return ["\(key)=\(min(40, room))"]
+    case .leaseTTL where row == .leaseBlocks: return ["\(key)=3s"]
     case .faultLength: return ["\(key)=1s"]
     case .leader: return ["\(key)=\(region)"]
     case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]
@@ -147,7 +153,7 @@ struct BlamedSettings {
     case .regions: return ["\(key)=[\"aws:us-west-2\"]"]
     case .lockTTL:
       return ["\(service).patroni=" + #"{"ttl":"20s","loopWait":"5s","retryTimeout":"5s"}"#]
-    default: return ["\(key)=\(try XCTUnwrap(Self.bestValues[setting], key + context))"]
+    default: return ["\(key)=\(try XCTUnwrap(bestValue(of: setting), key + context))"]
     }
   }
 }

@@ -74,7 +74,8 @@ struct CauseEvidence {
     case .queue, .slowFsync, .latency(.apply), .latency(.leaderDisk), .latency(.followerDisk),
       .latency(.memberDisk):
       hasWrites
-    case .latency(.noLeader): campaigns > 0
+    // For a keepalive, this part is the wait for earlier renewals.
+    case .latency(.noLeader): campaigns > 0 || row.measured?.quantity == .keepAlive
     case .latency(.clientWait): hasFault("kind", in: row) || has(.operationsFailed)
     case .latency(.serving): design.text.contains(/processing|Range/)
     case .latency, .apiServerTrip, .leg, .lookups: has(.wanBytes) || has(.zoneBytes)
@@ -117,7 +118,7 @@ struct CauseEvidence {
     case .noQuorum, .controlPlaneDown, .clusterLost, .etcdElection: has(.leaderless)
     case .oldLog: has(.leaderless) && campaigns > 0 && outcome.total(.commits) > 1
     case .reconnecting:
-      hasFault("partition", "regionLoss", "zoneLoss", in: row)
+      hasFault("partition", "regionLoss", "zoneLoss", "linkLoss", in: row)
         && outcome.runs[0].timeline.contains { $0.kind == .faultEnded }
     case .slowDisk: hasFault("slowDisk", in: row) && outcome.histogram(.walFsync).max >= 100_000_000
     case .linkDelay: hasFault("linkDelay", in: row)

@@ -46,6 +46,10 @@ final class OwnWaitTests: XCTestCase {
         "strategy: hubPush", "10/s", "for: 8s, kind: crash, group: c, target: leader",
         "a lost call", "round trips and commits"
       ),
+      (
+        "strategy: hubPush", "1/s", "for: 30s, kind: pause, group: c, target: leader",
+        "a lost call", "because of an agent"
+      ),
     ]
     for row in rows {
       let text = try verdict(federation(row.system, rate: row.rate, fault: row.fault))

@@ -185,6 +185,8 @@ final class ReportPropertyTests: XCTestCase {
       + report.values(of: "client.call.failedInOutage").map { ($0, "ppm") }
     // One sentence repeats the scenario's faults, and others may end with those that still last.
     for sentence in report.verdict where !sentence.hasPrefix("In this run") {
+      // The share of remote calls is no cell. `OwnWaitTests` compares it with the endpoints.
+      if sentence.contains(/% of the calls to \S+ from \S+ go to/) { continue }
       let values = sentence.contains("instead of") ? cells + slowdowns(in: outcome) : cells
       check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: values, context)
     }

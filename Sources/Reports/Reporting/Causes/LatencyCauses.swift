@@ -190,9 +190,11 @@ struct LatencyCauses {
         .latency(.replication), words + names.joined(separator: " or "), .members, naming: names)
     case .leaderTrip:
       let title = phase != .normal && split.leaderChanged ? "new leader" : "etcd leader"
+      let home = outcome.regions.firstIndex(of: split.region)
+      let canMove = phase == .normal && outcome.regionIndex(ofMember: split.floor.leader) != home
       return RootCause(
-        .latency(factor), "the round trip to the \(title), \(leader)",
-        phase == .normal ? .leader : nil, naming: [leader])
+        .latency(factor), "the round trip to the \(title), \(leader)", canMove ? .leader : nil,
+        naming: [leader])
     // Other clusters forward their writes to the hub, and lease holders connect to it.
     case .clientTrip where settings[.hub] ?? split.cluster != split.cluster,
       .clientTrip where settings[.hub] != nil && settings[.leaseTTL] != nil:

@@ -140,7 +140,10 @@ struct StageCauses {
         .clientMembers)
     case .unreachable: .unreachableQuorum
     case .lostRequest:
-      RootCause(.stage(stage), agents: "clients", "wait for requests that were lost", timeout)
+      // Unless they wait for each response, clients send their next request whatever the timeout.
+      RootCause(
+        .stage(stage), agents: "clients", "wait for requests that were lost",
+        outcome.hasClosedLoop ? timeout : nil)
     case .deadServer:
       RootCause(
         .stage(stage), agents: "lookups", "wait for a lost server or a stalled connection", nil)

@@ -107,9 +107,9 @@ struct LagDiagnosis: Sendable {
     if isHubFull { return .quota }
     for (_, to) in hops(of: link) where engine.groups[to].isOutOfSpace { return .quota }
     if !transport.silentUntil.isEmpty,
-      hops(of: link).flatMap({ [$0, $1] }).contains(where: { isSilent($0, transport, engine) })
+      let cause = silence(in: hops(of: link).flatMap { [$0, $1] }, transport, engine)
     {
-      return .silentMember
+      return cause
     }
     if setup.strategy.carrier == .push, link.origin == setup.center,
       let cause = stallCause(
@@ -158,13 +158,23 @@ struct LagDiagnosis: Sendable {
     return engine.now - state.lastResumption > ReplicationMonitor.convergedLag
   }
 
-  /// Returns whether the agent of `cluster` waits for an etcd member that does not answer, or the
-  /// hub for a call that such a member has taken.
+  /// Returns whether the agent of `cluster` waits for an etcd member that does not answer.
   func isSilent(_ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine) -> Bool {
-    guard let end = transport.silentUntil[cluster] else { return false }
     // A member can answer again before its timeout has passed.
-    if end == .distantFuture { return transport.hasSilentMember(cluster, engine) }
-    return transport.agents[setup.center].awaitsCall(to: cluster, sentBefore: end)
+    transport.isTimingOut(cluster) && transport.hasSilentMember(cluster, engine)
+  }
+
+  /// Returns the wait for a silent member in any of `clusters`, or else for a call of the hub that
+  /// such a member has taken; nil if there is neither.
+  private func silence(
+    in clusters: some Collection<ClusterID>, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause? {
+    if clusters.contains(where: { isSilent($0, transport, engine) }) { return .silentMember }
+    let hasLostCall = clusters.contains { cluster in
+      guard let end = transport.silentUntil[cluster], end != .distantFuture else { return false }
+      return transport.agents[setup.center].awaitsCall(to: cluster, sentBefore: end)
+    }
+    return hasLostCall ? .lostCall : nil
   }
 
   func isDown(
@@ -175,9 +185,7 @@ struct LagDiagnosis: Sendable {
 
   /// Returns what delays the hub's controllers; nil if nothing does.
   func hubLagCause(_ transport: FederationTransport, _ engine: Engine) -> LagCause? {
-    if transport.isTimingOut(setup.center), isSilent(setup.center, transport, engine) {
-      return .silentMember
-    }
+    if isSilent(setup.center, transport, engine) { return .silentMember }
     return switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
@@ -190,9 +198,7 @@ struct LagDiagnosis: Sendable {
 
   /// Returns the fault that holds the hub's workers, or else that there are too few of them.
   private func causeOfBusyWorkers(_ transport: FederationTransport, _ engine: Engine) -> LagCause {
-    if transport.silentUntil.keys.contains(where: { isSilent($0, transport, engine) }) {
-      return .silentMember
-    }
+    if let cause = silence(in: transport.silentUntil.keys, transport, engine) { return cause }
     if hasSlowDisk(setup.center, engine) { return .slowDisk }
     let waitsForPackets = transport.agents[setup.center].mostlyAwaitsCalls { member in
       isRetransmitting(between: setup.center, and: member, engine)

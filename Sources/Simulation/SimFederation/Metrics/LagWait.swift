@@ -30,9 +30,7 @@ extension LagDiagnosis {
     if !transport.isLeading(hub, engine) { return LagWait(.lag(.outage), at: hub) }
     if isBlocked(hub, transport, engine) { return LagWait(.stage(.backendBlocked)) }
     if engine.groups[hub].isOutOfSpace { return LagWait(.lag(.quota)) }
-    if transport.isTimingOut(hub), isSilent(hub, transport, engine) {
-      return LagWait(.lag(.silentMember))
-    }
+    if isSilent(hub, transport, engine) { return LagWait(.lag(.silentMember)) }
     if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
     let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
     let cause = hubLagCause(transport, engine) ?? usual
