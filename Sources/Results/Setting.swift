@@ -120,6 +120,7 @@ package enum Setting: String, CaseIterable, Sendable {
   case exports = "federation.controllers.exports"
   case electAtHub = "federation.controllers.electAtHub"
   case reportEvery = "federation.controllers.reportEvery"
+  case firstRetry = "federation.controllers.retry.min"
   case retryBackoff = "federation.controllers.retry.max"
 
   // These are facts about a scenario, which `--set` does not accept.

@@ -101,7 +101,7 @@ final class WhyTests: XCTestCase {
     let rows: [(part: LatencyPart, time: Int64, cause: String)] = [
       (.replication, 83_000_000, "round trip for a quorum"),
       (.forwarding, 83_000_000, "to the etcd leader"),
-      (.clientLink, 83_000_000, "nearest working member"),
+      (.clientLink, 83_000_000, "from the clients to their member"),
       (.followerDisk, 83_000_000, "fsync on the followers"),
       (.replication, 830_000_000, "not explained"),
       (.forwarding, 830_000_000, "not explained"),

@@ -44,7 +44,7 @@ extension ScoreRow {
   ) { "\($0.value) of acknowledged writes are lost" }
   package static let leasesLost: ScoreRow = ScoreRow(
     "leasesLost", .count, "leases lost", "number of lost leases", harm: .aboveZero
-  ) { "\($0.counted("lease expires", "leases expire")) while in use" }
+  ) { "\($0.counted("lease is lost", "leases are lost")) while in use" }
   package static let leaseBlocks: ScoreRow = ScoreRow(
     "leaseBlocks", .nanoseconds, "dead holder's lease, longest",
     "time for which a dead holder's lease blocks others", harm: .aboveZero

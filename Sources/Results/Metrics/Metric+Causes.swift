@@ -4,7 +4,8 @@ extension Metric {
     .unrecovered, .stillBlockedBy, .callDowntimeBy, .callDowntimeOverlap, .callLeg, .callsServedIn,
     .keepAliveTimeouts, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
-    .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .outOfContact,
+    .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .remoteReadTrip,
+    .outOfContact,
     .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
     .lagBy, .lagWait, .longestLagWait, .kindDowntime, .kindDowntimeStage, .slowRequestWait,
     .lagWithOutage,
@@ -116,6 +117,10 @@ extension Metric {
     [.cluster, .region, .operation], needs: [.load],
     meaning: "Time that a member needed to read and encode the keys of a range, including its wait "
       + "behind other ranges.")
+  public static let remoteReadTrip: Metric = Metric(
+    .distribution, "client.remoteReadTrip", "trip of a remote serializable read", .duration, .lower,
+    [.cluster, .region, .load], needs: [.load],
+    meaning: "Usual round trip of each serializable read that a member in another region served.")
   public static let outOfContact: Metric = Metric(
     .scalar, "raft.outOfContact", "member out of contact", .duration, .lower,
     [.cluster, .region, .kind, .to], needs: [.load], aggregation: .maximum,
@@ -135,10 +140,11 @@ extension Metric {
     .scalar, "store.disarmedWhileFull", "alarms disarmed too early", .count, .lower, [.cluster],
     meaning: "Number of steps that disarmed an alarm while a database was above 90% of its quota.")
   public static let leasesLostBy: Metric = Metric(
-    .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower, [.region, .kind],
-    needs: [.load],
+    .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower,
+    [.region, .kind, .operation], needs: [.load],
     meaning: "Number of lost leases, by what held up their renewal for longest. `kind` is one of "
-      + RenewalObstacle.allCases.map(\.rawValue).joined(separator: ", ") + ".")
+      + RenewalObstacle.allCases.map(\.rawValue).joined(separator: ", ")
+      + ". `operation` is firstKeepAlive if the holder gave up a new lease, whatever its TTL.")
   public static let addedDelay: Metric = Metric(
     .distribution, "network.addedDelay", "delay added by a fault", .duration, .lower,
     [.kind, .from, .to],

@@ -203,7 +203,7 @@ extension Metric {
     .scalar, "client.lease.lost", "leases lost", .count, .lower, [.region], aliases: ["lost"],
     needs: [.leases], row: Row(rank: 100),
     meaning: "Number of leases that expired while their clients were still trying to keep them "
-      + "alive.")
+      + "alive, or that the clients gave up for lack of an answer.")
   public static let leaseKeysExpired = Metric(
     .scalar, "client.lease.expiredKeys", "keys expired", .count, .lower, [.cluster],
     aliases: ["expiredKeys"], needs: [.leases],

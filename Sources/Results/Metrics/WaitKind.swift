@@ -25,6 +25,8 @@ package enum WaitKind: Hashable, Sendable {
   case shortTimeout
   /// A member forwarded the request to a leader that was then replaced, and passed it on late.
   case formerLeader
+  /// A member had to open a connection to the leader before it could forward a keepalive.
+  case newConnection
   case unexplained
 
   package static let ofRequests: [WaitKind] =
@@ -35,7 +37,7 @@ package enum WaitKind: Hashable, Sendable {
     + [.partition, .stage(.noQuorum), .stage(.election), .stage(.backendBlocked)]
   private static let ownOfRequests: [WaitKind] = [
     .networkDelay, .heldByTCP, .noConnection, .fsync, .range, .manyKeys, .conflicts, .shortTimeout,
-    .formerLeader, .unexplained,
+    .formerLeader, .newConnection, .unexplained,
   ]
 
   /// The label in results. Within `ofRequests` or `ofChanges`, it has one meaning.

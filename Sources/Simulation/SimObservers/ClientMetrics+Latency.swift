@@ -6,6 +6,7 @@ import FedsimResults
 import FedsimSimClients
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimStatistics
 
 // Divides each latency into its parts and its waits.
 extension ClientMetrics {
@@ -71,11 +72,31 @@ extension ClientMetrics {
       quorumCompletedBy: decider)
   }
 
+  /// Records the round trip of a serializable read, which has no other parts, if it left its region.
+  @inline(__always) mutating func recordTripIfRemote(
+    of operation: Operation, in part: RunPart, _ context: ClientContext
+  ) {
+    guard operation.kind.isSerializableRead else { return }
+    let (home, served) = (loads[operation.load].region, context.engine.region(of: operation.member))
+    guard home != served else { return }
+    let count = context.engine.network.regionCount
+    let trip = plan.links[home * count + served].oneWay + plan.links[served * count + home].oneWay
+    loads[operation.load].parts[part].remoteReadTrips.record(trip.nanoseconds)
+  }
+
   @inline(never) private func waits(
     of operation: Operation, _ labeler: LatencyLabeler, _ context: ClientContext
   ) -> TimeByCause<Relabeling> {
     var labeler = labeler
     let latency = context.now - operation.intended
+    if operation.attempts > 1 {
+      let (start, retried) = (operation.intended, operation.times.sent)
+      for (stage, time) in failures.troubles(of: operation.formerMember, from: start, to: retried)
+        .parts
+      {
+        labeler.assign(time, of: .clientWait, to: RequestWait(.stage(stage)))
+      }
+    }
     labeler.assignTroubles(failures, context.engine)
     if operation.kind == .linearizableRange {
       labeler.assign(operation.times.responseWork, of: .serving, to: RequestWait(.range))
@@ -87,6 +108,10 @@ extension ClientMetrics {
       let obstacle = delays.obstacle(toRenewalsOf: operation.load, since: operation.intended)
     {
       labeler.assign(latency, to: obstacle)
+    }
+    if operation.kind == .lease {
+      let handshake = operation.times.forwardedToLeader - operation.times.read.roundStarted
+      labeler.assign(handshake, of: .forwarding, to: RequestWait(.newConnection))
     }
     labeler.assignDelays(delays, context)
     return labeler.labeled

@@ -53,6 +53,9 @@ extension ClientMetrics {
       let labels = plan.labels(cluster: tally.cluster, region: tally.region)
         .adding(.load, load.name)
       tally.unanswered.addMetrics(labels, to: &records)
+      for (_, own) in tally.parts.all {
+        records.merge(.remoteReadTrip, labels, own.remoteReadTrips)
+      }
       for (kind, meter) in tally.outages?.kinds ?? [] {
         let own = labels.adding(.operation, kind.rawValue)
         records.add(own, [.loadDowntime: meter.downtime.nanoseconds])
@@ -112,6 +115,7 @@ extension ClientMetrics {
         for (metric, latencies) in zip(Self.latencyMetrics, own.latencies) {
           records.merge(metric, labels, latencies, in: part)
         }
+        records.merge(.remoteReadTrip, labels, own.remoteReadTrips, in: part)
         if regions.contains(tally.region) { add(own.counts, of: tally.region, part, to: &records) }
       }
     }

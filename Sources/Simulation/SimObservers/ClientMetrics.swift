@@ -26,6 +26,8 @@ struct ClientMetrics: Sendable {
     var counts: Counts = Counts()
     /// The latencies of successful operations, by index in `latencyMetrics`.
     var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
+    /// The usual round trips of the serializable reads that another region has served.
+    var remoteReadTrips: Histogram = Histogram()
     /// The breakdowns by index in `Attribution.Operation.allCases`.
     var breakdowns: [LatencyBreakdown] = Attribution.Operation.allCases.map { _ in
       LatencyBreakdown()
@@ -200,7 +202,7 @@ struct ClientMetrics: Sendable {
     }
     series.record(
       latency: latency.nanoseconds, metric: metric, due: operation.intended, in: region, at: now)
-    guard let attribution else { return }
+    guard let attribution else { return recordTripIfRemote(of: operation, in: part, context) }
     recordParts(of: operation, update, in: part, breakdown: attribution, context)
   }
 

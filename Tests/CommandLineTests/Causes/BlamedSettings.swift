@@ -20,7 +20,9 @@ struct BlamedSettings {
     .nameTTL: "0s", .nodeStart: "0s", .maxNodesPerZone: "20", .maxReplicas: "40",
     .targetUtilization: "10%", .podRate: "1000/s", .exports: "500/s",
     .jitter: "none", .hubWrites: "5000/s", .agentWrites: "5000/s", .requestTimeout: "1s",
-    .electAtHub: "false", .leaseTTL: "2m",
+    .electAtHub: "false", .firstRetry: "1ms",
+    // Holders start in the first third of their TTL, which must end before the fault at 20 s.
+    .leaseTTL: "57s",
   ]
 
   private let design: RandomDesign
@@ -106,9 +108,11 @@ struct BlamedSettings {
     case .deployBlocked, .deployPartlyBlocked, .rollout, .rolloutInFault:
       return Double(other.card[found.row].map { $0.value ?? .max } ?? 0)
     default:
-      let statistic: Statistic = found.row.measured?.isTail == true ? .p99 : .mean
-      return Double(
-        outcome.value(metric, statistic, filter: figure.filter, phase: figure.phase).merged ?? 0)
+      let typical: Statistic = found.isAverage || !found.hasOwnWaits ? .mean : .p50
+      let statistic: Statistic = found.row.measured?.isTail == true ? .p99 : typical
+      let measured = outcome.limited(to: figure.period).value(
+        metric, statistic, filter: figure.filter, phase: figure.phase)
+      return Double(measured.merged ?? 0)
     }
   }
 

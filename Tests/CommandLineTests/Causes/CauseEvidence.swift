@@ -82,6 +82,7 @@ struct CauseEvidence {
     case .conflicts: has(.conflicts)
     case .formerLeader: campaigns > 0
     case .renewal: design.text.contains("operation: lease") && hasFault("kind", in: row)
+    case .newConnection: design.text.contains("operation: lease")
     case .lease: outcome.hasData(.leaseAbandoned)
     case .networkDelay: !design.text.contains("jitter: none")
     case .lag(.outage): hasFault("regionLoss", "partition", in: row) || has(.leaderless)

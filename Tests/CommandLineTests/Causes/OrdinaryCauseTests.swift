@@ -142,8 +142,8 @@ final class OrdinaryCauseTests: XCTestCase {
         """
       check(try screen(yaml), has: "TCP", not: "election")
       check(
-        try screen(yaml, "faults.0.for=11s"), has: "TCP's next retransmission", not: "were lost")
-      check(try screen(yaml, "faults.0.for=3s"), has: "TCP's next retransmission", not: "time out")
+        try screen(yaml, "faults.0.for=11s"), has: "wait for TCP", not: "were lost")
+      check(try screen(yaml, "faults.0.for=3s"), has: "wait for TCP", not: "time out")
       let loss = yaml.replacing(
         "partition, isolate: b", with: "linkLoss, between: [a, b], loss: 100%")
       check(try screen(loss, "faults.0.for=3s"), has: "packet loss", not: "time out")

@@ -91,7 +91,7 @@ extension Blocker {
     case .slowDisk: ("slow disk", "the slowed-down disk", .faultDiskDelay)
     case .etcdElection: ("etcd election", "the election of an etcd leader\(place)", nil)
     case .reconnecting:
-      ("TCP's backoff", "etcd members that wait for TCP's next retransmission\(place)", nil)
+      ("TCP's backoff", "etcd members that wait for TCP to retransmit or reconnect\(place)", nil)
     case .etcdBackoff:
       ("gRPC's backoff", "the API servers' backoff before they dial etcd again\(place)", nil)
     case .oldLog:

@@ -58,6 +58,8 @@ package struct Breakdown {
   let isRecovery: Bool
   /// Whether the parts are the waits that the simulator has labeled in the figure itself.
   var hasOwnWaits: Bool = false
+  /// Whether they are those of the average request or change, and not of the figure's own.
+  var isAverage: Bool = false
   /// The total before the first fault; nil unless `compare(withUsual:)` was called.
   private(set) var usualTotal: Int64?
 
@@ -226,25 +228,6 @@ package struct Breakdown {
     let notable = parts.filter { $0.amount >= total / 50 }
     let list = notable.map { "\($0.title) \(Quantity.duration.plainText($0.amount))" }
     return "\(title): \(list.joined(separator: ", "))."
-  }
-
-  /// Returns a table with a bar for each part. The rounded parts add up to the total.
-  func lines(in frame: ReportFrame) -> [Line] {
-    let amounts = parts.map(\.amount)
-    let scale = Quantity.duration.scale(for: [total], unit: frame.options.timeUnit)
-    let tenths =
-      unit == .nanoseconds
-      ? SumPreservingRounding.rounded(amounts, unit: max(1, scale.size / 10))
-      : SumPreservingRounding.percentages(amounts).map { $0 * 10 }
-    let texts = (tenths + [tenths.reduce(0, &+)]).map {
-      NumberText.fixed($0, per: 10, decimals: unit == .nanoseconds ? 1 : 0)
-    }
-    let column: ReportTable.BarColumn = (
-      unit == .nanoseconds ? scale.name : "%", .plain, texts.map { $0.paddedLeft(to: texts.width) },
-      amounts
-    )
-    return frame.titleLines(title)
-      + ReportTable(parts: parts.map(\.title), [column], frame).lines(in: frame.options.width)
   }
 }
 

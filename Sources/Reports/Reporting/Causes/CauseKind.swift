@@ -26,6 +26,7 @@ enum CauseKind: Hashable {
   case failover(FailoverStage)
   case rollout(RolloutStage)
   case rangeTime, conflicts, apiServerTrip, lookups, networkDelay, formerLeader, slowFsync
+  case newConnection
   /// Elections that repeat, or that replace a leader which still works.
   case unstableLeader
   /// An error that requests have got.

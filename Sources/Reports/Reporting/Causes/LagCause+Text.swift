@@ -48,7 +48,7 @@ extension LagCause {
     case .gossip: named("gossip, whose small rounds can miss a cluster until a full exchange", nil)
     case .outage: outcome.interruptionOfReplication
     case .lostCommit:
-      named("an agent waiting for a commit that was lost in an election", .requestTimeout)
+      named("the wait for a commit that was lost in an election", .requestTimeout)
     case .retryBackoff: named("the hub's backoff after failed calls", .retryBackoff)
     case .reconnectBackoff: named("the backoff before a watch reconnects", .watchBackoff)
     case .connectRetry: named("the growing wait between attempts to connect", nil)
@@ -58,7 +58,7 @@ extension LagCause {
     case .quota: outcome.exhaustedQuota
     case .hubStart: named("a restarted hub that is filling its caches", nil)
     case .silentMember:
-      named("an agent waiting for an etcd member that does not answer", .requestTimeout)
+      named("the wait for an etcd member that does not answer", .requestTimeout)
     case .slowDisk: .slowDisk
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)

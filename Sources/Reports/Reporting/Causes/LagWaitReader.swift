@@ -68,8 +68,9 @@ struct LagWaitReader {
       (kind: WaitKind(record.labels[.kind], among: WaitKind.ofChanges), record: record)
     }
     return waits.sorted { $0.kind.order < $1.kind.order }.map { kind, record in
-      let cause = cause(of: kind, record.labels)
-      return Breakdown.Part(cause.text, cause, record.scalar / count)
+      let time = record.scalar / count
+      let cause = cause(of: kind, record.labels).lasting(time, in: outcome)
+      return Breakdown.Part(cause.text, cause, time)
     }
   }
 

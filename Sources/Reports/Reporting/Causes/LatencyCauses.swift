@@ -19,11 +19,12 @@ struct LatencyCauses {
     return phase == .normal || isKubernetes || isUsualLatency ? .mean : .p50
   }
 
-  /// Whether a tenth of the requests were as slow as the figure before the fault. Such a median
-  /// has moved only because other requests have become slower, so its own waits explain nothing.
+  /// Whether a tenth of the requests were about as slow as the figure before the fault. Such a
+  /// median has moved only because other requests have become slower, so its waits explain nothing.
   var isUsualLatency: Bool {
     guard let metric = figure.metric, let value = figure.value else { return false }
-    return outcome.value(metric, .p90, filter: figure.filter, phase: .normal).merged ?? 0 >= value
+    let usual = outcome.value(metric, .p90, filter: figure.filter, phase: .normal).merged ?? 0
+    return usual >= value - value / 10
   }
   private var isKubernetes: Bool { figure.metric == .apiWrite || figure.metric == .apiRead }
 
@@ -39,11 +40,11 @@ struct LatencyCauses {
     let noun =
       (!isKubernetes ? "" : local == nil ? "API " : "etcd ")
       + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
-    let typical = statistic == .p50 && !own.waits.isEmpty ? "median" : "average"
+    let isAverage = statistic == .mean || statistic == .p50 && own.waits.isEmpty
     let subject =
       statistic == .p99
       ? "\(period)the slowest 1% of \(noun)s\(origin) take"
-      : "\(period)the \(typical) \(noun)\(origin) takes"
+      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin) takes"
     var all = parts(of: own)
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"
@@ -61,32 +62,37 @@ struct LatencyCauses {
     {
       return nil
     }
-    found.hasOwnWaits = !isKubernetes
+    (found.hasOwnWaits, found.isAverage) = (!isKubernetes, isAverage)
     if phase != .normal, let before = split(operation, .normal) {
       found.compare(withUsual: parts(of: before))
     }
     return found
   }
 
-  /// The mean latency of serializable reads, if ranges are among them; otherwise nil.
-  var serializableRanges: Breakdown? {
-    let clients = Labels(figure.filter.pairs.filter { $0.name != .load })
-    let reads = outcome.histogram(.staleReadLatency, filter: clients, phase: phase)
-    let own = min(
-      reads.mean, rangeTime(of: clients.adding(.operation, "serializableRead"), per: reads.count))
-    guard own > 0 else { return nil }
+  /// The mean latency of serializable reads; nil if none is a range or leaves its region.
+  var serializableReads: Breakdown? {
     let period = outcome.isDisturbed ? "\(PeriodWords(outcome)[phase]), " : ""
     let origin = figure.region.map { " from \(outcome.withoutProvider($0))" } ?? ""
-    let rest = RootCause(.unexplainedTime, "the trip to the member and the wait there", nil)
-    return Breakdown(
-      row, "\(period)the average serializable read\(origin) takes",
-      [.init("range", .range, own), .init("other", rest, reads.mean - own)])
+    let parts = partsOfSerializableReads(in: phase)
+    var found = Breakdown(row, "\(period)the average serializable read\(origin) takes", parts)
+    if phase != .normal { found?.compare(withUsual: partsOfSerializableReads(in: .normal)) }
+    return parts.dropLast().contains { $0.amount > 0 } ? found : nil
   }
 
-  /// Returns the time that members spent on the ranges of `clients`, divided by `count` requests.
-  private func rangeTime(of clients: Labels, per count: Int64) -> Int64 {
-    let ranges = outcome.histogram(.rangeTime, filter: clients, phase: phase)
-    return Int64(clamping: Int128(ranges.sum) / Int128(max(1, count)))
+  private func partsOfSerializableReads(in phase: RunPhase) -> [Breakdown.Part] {
+    let clients = Labels(figure.filter.pairs.filter { $0.name != .load })
+    let reads = outcome.histogram(.staleReadLatency, filter: clients, phase: phase)
+    func mean(_ metric: Metric, _ filter: Labels) -> Int64 {
+      let sum = outcome.histogram(metric, filter: filter, phase: phase).sum
+      return Int64(clamping: sum / Int128(max(1, reads.count)))
+    }
+    let range = min(reads.mean, mean(.rangeTime, clients.adding(.operation, "serializableRead")))
+    let trip = min(reads.mean - range, mean(.remoteReadTrip, clients))
+    let remote = "the round trip to a member in another region"
+    return [
+      .init("range", .range, range), .init("trip", .latency(.clientTrip), remote, nil, trip),
+      .init("other", .unexplained, reads.mean - range - trip),
+    ]
   }
 
   /// Returns the components of the slowest requests from the figure's region.
@@ -176,6 +182,7 @@ struct LatencyCauses {
     func named(_ text: String, _ setting: Setting? = nil) -> RootCause {
       RootCause(.latency(factor), text, setting)
     }
+    let isNew = phase != .normal && split.leaderChanged
     let disk: Setting? = phase == .normal ? .disk : nil
     switch factor {
     case .readBatch where !isKubernetes:
@@ -185,11 +192,12 @@ struct LatencyCauses {
       let others = split.deciders.dropFirst().filter { $0.shareInPartsPerMillion >= 200_000 }
       let members = [split.deciders.first?.member ?? split.floor.decider] + others.map(\.member)
       let names = members.map(outcome.label(ofMember:))
-      let words = "the round trip for a quorum, from the leader to the member "
+      let words =
+        "the round trip for a quorum, from the \(isNew ? "new " : "")leader to the member "
       return RootCause(
         .latency(.replication), words + names.joined(separator: " or "), .members, naming: names)
     case .leaderTrip:
-      let title = phase != .normal && split.leaderChanged ? "new leader" : "etcd leader"
+      let title = isNew ? "new leader" : "etcd leader"
       let home = outcome.regions.firstIndex(of: split.region)
       let canMove = phase == .normal && outcome.regionIndex(ofMember: split.floor.leader) != home
       return RootCause(
@@ -199,7 +207,7 @@ struct LatencyCauses {
     case .clientTrip where settings[.hub] ?? split.cluster != split.cluster,
       .clientTrip where settings[.hub] != nil && settings[.leaseTTL] != nil:
       return named("the round trip to the cluster that owns the objects", .hub)
-    case .clientTrip: return named("the round trip to the nearest working member", .members)
+    case .clientTrip: return named("the round trip from the clients to their member", .members)
     case .leaderDisk: return named("the WAL fsync on the leader", disk)
     case .followerDisk: return named("the WAL fsync on the followers", disk)
     case .memberDisk: return named("the WAL fsync on the member that takes the request", disk)

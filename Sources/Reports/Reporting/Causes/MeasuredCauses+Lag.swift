@@ -23,6 +23,7 @@ extension MeasuredCauses {
     let change = isAverage ? "the average change" : "the slowest change"
     var found = Breakdown(row, "\(opening)\(change)\(target) takes\(figure.atLeast)", parts)
     found?.hasOwnWaits = true
+    found?.isAverage = isAverage
     if phase == .fault || phase == .after {
       found?.compare(withUsual: waits.ofAverageChange(in: .normal))
     }

@@ -164,7 +164,7 @@ extension MeasuredCauses {
   }
 
   /// Whether the downtime accounts for at least half of the failed requests.
-  private var areFailuresDueToOutage: Bool {
+  var areFailuresDueToOutage: Bool {
     card.showsHarm(.apiDowntime) && !isOutageOfKeepalives
       && card[.apiDowntime]?.value ?? 0 >= equivalentDowntime / 2
   }

@@ -206,7 +206,7 @@ package struct MeasuredCauses {
     case .lag: lag(row, figure)
     // A federation's reads are stale for the same reason that its copies are late.
     case .staleReads: outcome.hasFederation && !row.isNormal ? lag(row, figure) : nil
-    case .serializableRead: latency.serializableRanges
+    case .serializableRead: latency.serializableReads
     case .lookup: nil
     }
   }

@@ -69,10 +69,12 @@ extension Outcome {
   /// Returns the leases of `figure` by what has held up their renewal. Results before 0.8 have
   /// recorded none.
   func lostLeases(_ figure: ScoreFigure) -> Breakdown? {
-    let parts = runs[figure.worstRun].wholeRunRecords(.leasesLostBy).compactMap { record in
-      record.labels[.kind].flatMap(RenewalObstacle.init).map {
-        Breakdown.Part($0.text(in: self), .renewal($0), $0.text(in: self), .leaseTTL, record.scalar)
-      }
+    let records = runs[figure.worstRun].wholeRunRecords(.leasesLostBy)
+    let parts = records.compactMap { record -> Breakdown.Part? in
+      guard let obstacle = record.labels[.kind].flatMap(RenewalObstacle.init) else { return nil }
+      let isNew = record.labels[.operation] != nil
+      let text = obstacle.text(in: self) + (isNew ? " (a new lease is given up after 5 s)" : "")
+      return Breakdown.Part(text, .renewal(obstacle), text, isNew ? nil : .leaseTTL, record.scalar)
     }
     return Breakdown(.leasesLost, "lost leases", unit: .count, parts)
   }
@@ -81,7 +83,7 @@ extension Outcome {
 extension RenewalObstacle {
   func text(in outcome: Outcome) -> String {
     switch self {
-    case .noConnection: "holders that cannot connect to a member within the TTL"
+    case .noConnection: "holders that cannot connect to a member in time"
     case .clientBackoff: "gRPC's backoff before their holders connect again"
     case .silentMember: "keepalive streams that stay with an unresponsive member"
     case .silentLeader: "renewals that wait for an unresponsive leader and block later keepalives"
@@ -93,7 +95,7 @@ extension RenewalObstacle {
     case .backendBlocked: "keepalives that wait for a defragmentation"
     case .leadershipCheck: "a stalled leader that must confirm its leadership before each renewal"
     case .applyBacklog: "renewals that wait until the leader has applied its backlog"
-    case .slowResponse: "keepalives that do not get through within the TTL"
+    case .slowResponse: "keepalives that do not get through in time"
     }
   }
 }

@@ -23,7 +23,8 @@ package struct Overload {
       .sorted { $0.offered < $1.offered }
     guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
     else { return nil }
-    // Copies that pile up behind one slow fsync show no lack of capacity.
+    // Copies that pile up behind a stalled connection or one slow fsync show no lack of capacity.
+    if !ofRequests, median.achieved == 0 { return nil }
     if [LagCause.batchLimit, .copyWorkers].map(\.rawValue).contains(kind),
       median.length / 2 < outcome.histogram(.walFsync).max
     {

@@ -53,6 +53,15 @@ package struct RootCause: Equatable, Sendable {
     return cause
   }
 
+  /// Returns the cause with the key that shortens a wait of `time` nanoseconds. The longest backoff
+  /// cannot be set below the first, so it cannot halve a short one.
+  func lasting(_ time: Int64, in outcome: Outcome) -> RootCause {
+    var cause = self
+    let first = outcome.duration(ofSetting: .firstRetry) ?? 0
+    if setting == .retryBackoff, time / 2 <= first { cause.setting = .firstRetry }
+    return cause
+  }
+
   /// The faults that slow down a link and a disk.
   static let slowLink: RootCause = RootCause(
     .blocker(.linkDelay), "the delay that the fault adds to a link", .faultRTT)
@@ -115,13 +124,9 @@ package struct RootCause: Equatable, Sendable {
   }
 
   /// Returns the text followed by the setting, with its value if the outcome has one. A duration is
-  /// given in `scale`, so that its sentence has only one unit. A `note` comes before the setting.
-  package func textWithSetting(
-    in outcome: Outcome, scale: Quantity.Scale? = nil, after note: String? = nil
-  )
-    -> String
-  {
-    text + remarks(in: outcome, scale: scale, after: note)
+  /// given in `scale`, so that its sentence has only one unit.
+  package func textWithSetting(in outcome: Outcome, scale: Quantity.Scale? = nil) -> String {
+    text + remarks(in: outcome, scale: scale, after: nil)
   }
 
   /// The words that give this cause in a sentence, from "because" on.

@@ -81,7 +81,12 @@ struct StageCauses {
     case .detection:
       return RootCause(
         .stage(stage), "the followers' wait for the election timeout", .electionTimeout)
-    case .election: return outcome.failingElections(in: scope) ?? causeOfCampaigns
+    // Results before 0.7 have this stage also for a member that has lost contact with its leader.
+    case .election where outcome.total(.leaderless, filter: scope.clusterFilter) == 0:
+      return causeInMember(.unknownLeader)
+    case .election:
+      return outcome.failingElections(in: scope)
+        ?? RootCause(.stage(stage), "the election of a new leader", nil)
     case .forcedElection:
       return outcome.failingElections(in: scope)
         ?? RootCause(
@@ -91,17 +96,6 @@ struct StageCauses {
       return outcome.causeOfStepDowns(in: scope, areRepeated: length / 10 > timeout)
     default: return nil
     }
-  }
-
-  private var causeOfCampaigns: RootCause {
-    func count(_ metric: Metric) -> Int64 { outcome.total(metric, filter: scope.clusterFilter) }
-    // Results before 0.7 have this stage also for a member that has lost contact with its leader.
-    guard count(.leaderless) > 0 else { return causeInMember(.unknownLeader) }
-    // The count of elections leaves out the first of each run.
-    let won = count(.elections) &+ Int64(outcome.focus == nil ? outcome.runs.count : 0)
-    return max(count(.preVotes), count(.candidacies)) > won
-      ? RootCause(.stage(.election), "repeated rounds of the leader election", .electionTimeout)
-      : RootCause(.stage(.election), "the election of a new leader", nil)
   }
 
   private func causeInConnections(_ stage: DowntimeStage, _ records: [MetricRecord]) -> RootCause? {

@@ -26,6 +26,8 @@ extension WaitKind {
       RootCause(.queue(.apply), "the apply loop\(place), which a change of many keys blocks", nil)
     case .formerLeader:
       RootCause(.formerLeader, "a former leader, to which the requests had been forwarded", nil)
+    case .newConnection:
+      RootCause(.newConnection, "the connection that a member opens to forward a keepalive", nil)
     case .conflicts: RootCause(.conflicts, "attempts that are repeated after a conflict", nil)
     }
   }

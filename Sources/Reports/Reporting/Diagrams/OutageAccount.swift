@@ -81,8 +81,10 @@ package struct OutageAccount {
   }
 
   /// Returns the words for a cause of replication lag, without its setting and with it.
-  package func words(for lag: LagCause) -> (plain: String, detailed: String) {
-    let cause = lag.cause(in: causes.outcome)
+  package func words(for lag: LagCause, lasting time: Int64 = .max)
+    -> (plain: String, detailed: String)
+  {
+    let cause = lag.cause(in: causes.outcome).lasting(time, in: causes.outcome)
     return (cause.text, cause.textWithSetting(in: causes.outcome))
   }
 

@@ -47,6 +47,12 @@ struct Headline {
     return [outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion].compactMap(\.self)
   }
 
+  /// Whether etcd's clients have a downtime, but most of their failed requests lie outside it.
+  private var failsBesideDowntime: Bool {
+    table.harms.contains(.apiDowntime) && table.cards[0][.apiDowntime]?.metric == .kindDowntime
+      && !causes[0].isOutageOfKeepalives && !causes[0].areFailuresDueToOutage
+  }
+
   private var single: ([VerdictLine], [String]) {
     let (card, causes) = (table.cards[0], causes[0])
     let statement = Statement(causes: causes, provider: table.provider)
@@ -55,7 +61,10 @@ struct Headline {
       !harms.contains($0) && card[$0]?.value != 0
     }
     // A second figure of the same failure comes after the first figures of other failures.
-    let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
+    let ownFailures: [ScoreRow] = failsBesideDowntime ? [.requestsFailedInFault] : []
+    let repeated = harms.filter {
+      $0.declaration.main.map(harms.contains) == true && !ownFailures.contains($0)
+    }
     let chosen = (harms.filter { !repeated.contains($0) } + repeated).prefix(4)
     var findings: [VerdictLine] = []
     var periods: [FaultPeriod] = []
@@ -74,7 +83,7 @@ struct Headline {
         if [.callDowntime, .leasesLost].contains(row), index == 0 {
           finding.need = .requiredWithCause
         }
-        if row == .leaseBlocks { finding.need = .wanted }
+        if row == .leaseBlocks || ownFailures.contains(row) { finding.need = .wanted }
         findings.append(finding)
       }
     }

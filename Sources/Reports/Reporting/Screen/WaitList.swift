@@ -18,12 +18,19 @@ struct WaitList {
   /// The figure in nanoseconds, if the waits are within a fifth of it. Those of a percentile are
   /// the mean of the requests around it.
   private let figure: Int64?
+  /// The same before the first fault; nil unless the breakdown is compared with that time.
+  private let usual: Int64?
 
   /// A list that `isComplete` has every wait, and its own total.
   init(_ breakdown: Breakdown, in outcome: Outcome, isComplete: Bool = false) {
     self.breakdown = breakdown
-    figure = breakdown.figure?.value.flatMap {
-      !isComplete && ($0 &- breakdown.total).magnitude <= $0 / 5 ? $0 : nil
+    func near(_ value: Int64?, to total: Int64) -> Int64? {
+      guard let value, !isComplete, !breakdown.isAverage else { return nil }
+      return (value &- total).magnitude <= value / 5 ? value : nil
+    }
+    figure = near(breakdown.figure?.value, to: breakdown.total)
+    usual = breakdown.usualTotal.map { total in
+      near(breakdown.figure.flatMap(outcome.usualValue), to: total) ?? total
     }
     let parts = breakdown.parts
     let ranked = parts.indices.sorted { (parts[$1].growth, $0) < (parts[$0].growth, $1) }
@@ -42,20 +49,20 @@ struct WaitList {
   }
 
   /// The time of each row, scaled to the figure.
-  var times: [Int64] {
-    let total = figure ?? breakdown.total
-    var times = rows.map {
-      Int64(clamping: Int128($0.time) * Int128(total) / Int128(breakdown.total))
-    }
-    times[times.count - 1] &+= times.reduce(total, &-)
-    return times
+  var times: [Int64] { Self.scaled(rows.map(\.time), to: figure ?? breakdown.total) }
+
+  private static func scaled(_ times: [Int64], to total: Int64) -> [Int64] {
+    let sum = Int128(max(1, times.reduce(0, &+)))
+    var scaled = times.map { Int64(clamping: Int128($0) * Int128(total) / sum) }
+    scaled[scaled.count - 1] &+= scaled.reduce(total, &-)
+    return scaled
   }
 
   /// The figure that the rows add up to, and the same before the fault.
   var title: String {
     let total = Quantity.duration.plainText(figure ?? breakdown.total)
-    let usual = breakdown.usualTotal.map { ", and before \(PlainNumber.duration($0))" } ?? ""
-    return "\(breakdown.subject.capitalizedFirst) \(total)\(usual)"
+    let before = usual.map { ", and before \(PlainNumber.duration($0))" } ?? ""
+    return "\(breakdown.subject.capitalizedFirst) \(total)\(before)"
   }
 
   /// Returns the list. Beneath a sentence that has the total, it needs no title.
@@ -72,7 +79,8 @@ struct WaitList {
 
   /// Returns the times as text, and the indexes of the rows that have one above zero.
   private func columns(in frame: ReportFrame) -> (times: [String], before: [String], shown: [Int]) {
-    let (times, before) = (Self.texts(times, in: frame), Self.texts(rows.map(\.before), in: frame))
+    let earlier = Self.scaled(rows.map(\.before), to: usual ?? 0)
+    let (times, before) = (Self.texts(times, in: frame), Self.texts(earlier, in: frame))
     return (times, before, rows.indices.filter { times[$0] != "-" || before[$0] != "-" })
   }
 
@@ -99,5 +107,13 @@ struct WaitList {
     return SumPreservingRounding.rounded(times, unit: max(1, scale.size / 10)).map { tenths in
       tenths == 0 ? "-" : "\(NumberText.fixed(tenths, per: 10, decimals: 1)) \(scale.name)"
     }
+  }
+}
+
+extension Outcome {
+  /// Returns the percentile of `figure` for the same clients before the first fault.
+  fileprivate func usualValue(of figure: ScoreFigure) -> Int64? {
+    guard let metric = figure.metric, figure.phase != nil else { return nil }
+    return value(metric, figure.statistic, filter: figure.filter, phase: .normal).merged
   }
 }

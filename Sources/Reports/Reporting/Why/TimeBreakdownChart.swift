@@ -112,3 +112,24 @@ struct TimeBreakdownChart {
     return [.blank] + table.lines(in: frame.width)
   }
 }
+
+extension Breakdown {
+  /// Returns a table with a bar for each part. The rounded parts add up to the total.
+  fileprivate func lines(in frame: ReportFrame) -> [Line] {
+    let amounts = parts.map(\.amount)
+    let scale = Quantity.duration.scale(for: [total], unit: frame.options.timeUnit)
+    let tenths =
+      unit == .nanoseconds
+      ? SumPreservingRounding.rounded(amounts, unit: max(1, scale.size / 10))
+      : SumPreservingRounding.percentages(amounts).map { $0 * 10 }
+    let texts = (tenths + [tenths.reduce(0, &+)]).map {
+      NumberText.fixed($0, per: 10, decimals: unit == .nanoseconds ? 1 : 0)
+    }
+    let column: ReportTable.BarColumn = (
+      unit == .nanoseconds ? scale.name : "%", .plain, texts.map { $0.paddedLeft(to: texts.width) },
+      amounts
+    )
+    return frame.titleLines(title)
+      + ReportTable(parts: parts.map(\.title), [column], frame).lines(in: frame.options.width)
+  }
+}

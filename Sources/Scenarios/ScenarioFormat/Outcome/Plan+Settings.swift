@@ -111,6 +111,7 @@ extension Plan {
       settings[.restartAfter] =
         process.restartAfter.map { durationText($0.nanoseconds) } ?? "never"
     }
+    recordSetting(.firstRetry, [controllers.retry.base])
     recordSetting(.retryBackoff, [controllers.retry.longest])
     recordSetting(.batchLimit, ["\(federation.watches.batchLimit)"])
     recordSetting(.watchBackoff, [federation.watches.backoff.upperBound])

@@ -72,6 +72,7 @@ extension ClientContext {
 
   public mutating func retry(_ id: OperationID, at member: MemberIndex? = nil) {
     operations[id].attempts &+= 1
+    operations[id].formerMember = operations[id].member
     if let member { send(id, to: member) } else { send(id) }
   }
 

@@ -56,6 +56,8 @@ public struct Operation: Sendable {
   public var member: MemberIndex = MemberIndex(0)
   /// The member that forwarded the current attempt from the client's cluster to another.
   public var forwarder: MemberIndex?
+  /// The member of the attempt before the current one, if there was one.
+  package internal(set) var formerMember: MemberIndex = MemberIndex(0)
   /// Whether the member has produced a response or an error for the current attempt.
   public var isAnswered: Bool = false
   public var failure: RequestFailure?
@@ -104,7 +106,7 @@ public struct RequestTimes: Sendable {
   /// The member proposed the write while it knew a leader.
   public var proposed: SimTime = .zero
   /// A follower forwarded the request to its leader.
-  var forwardedToLeader: SimTime = .zero
+  package var forwardedToLeader: SimTime = .zero
   /// That follower learned that the write was committed or the read was confirmed.
   var leaderReplied: SimTime = .zero
   var responded: SimTime = .zero

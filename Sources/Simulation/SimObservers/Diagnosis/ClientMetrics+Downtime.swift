@@ -86,7 +86,7 @@ extension ClientContext {
         needsLeader && entry == member && canServe(entry, load, needsLeader: false)
         && leader.map { !engine.reaches(entry, from: $0) } == true
       if hasAlternative, request.failure != nil, !engine.members[entry].isUp { return .clientPause }
-      if hasAlternative { return isCutFromLeader ? .memberCutOff : .clientTimeout }
+      if hasAlternative { return isCutFromLeader ? .memberCutOff : stageAtSilentMember(of: load) }
       return stage(
         ofOnlyMember: entry, of: load, needsOwnLeader: needsLeader && entry == member, under: leader
       )
@@ -111,6 +111,15 @@ extension ClientContext {
     }
     if request.failure != nil { return .clientPause }
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  /// Returns what `load` waits for at an unresponsive member. If its next request will go to
+  /// another member anyway, no timeout ends that wait.
+  private func stageAtSilentMember(of load: LoadIndex) -> DowntimeStage {
+    let plan = loads[load].plan
+    if case .closed = plan.arrivals { return .clientTimeout }
+    let movesOn = [.inTurn, .leader].contains(plan.memberChoice) && !plan.failsOver
+    return movesOn ? .lostRequest : .clientTimeout
   }
 
   /// Returns why `entry` cannot serve the clients of `load`, which have no other member to turn to.

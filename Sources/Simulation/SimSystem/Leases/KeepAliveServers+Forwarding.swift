@@ -47,6 +47,7 @@ extension KeepAliveServers {
     let now = engine.now
     guard now < end else { return enter(.pausing, id, until: now + Self.retryPause, &engine) }
     if let arrival = transmit(from: self[id].member, to: self[id].leader, &engine) {
+      self[id].connected = now + roundTrip(of: id, engine)
       enter(.toLeader(retransmission: nil), id, until: arrival + roundTrip(of: id, engine), &engine)
     } else {
       enter(.dialing(until: end), id, until: min(now + KernelTimers.synTimeout, end), &engine)

@@ -49,6 +49,8 @@ struct KeepAliveServers: Sendable {
     var step: UInt32 = 0
     var isForwarded: Bool = false
     var sent: SimTime = .zero
+    /// The end of the handshake, if the latest request has needed a new connection.
+    var connected: SimTime = .zero
     var reachedLessor: SimTime = .zero
     /// The result in seconds, 0 for an unknown lease; nil if the member asked was not the leader.
     var ttl: Int64?
@@ -172,6 +174,7 @@ struct KeepAliveServers: Sendable {
     let (operation, now) = (renewal.keepAlive.operation, context.now)
     if context.operations.isWaiting(operation, at: renewal.member) {
       context.operations[operation].times.read.roundStarted = renewal.sent
+      context.operations[operation].times.forwardedToLeader = max(renewal.sent, renewal.connected)
       context.operations[operation].times.read.atLeader = renewal.reachedLessor
       context.operations[operation].times.read.indexKnown = now
       results.append((operation, renewal.member, ttl))

@@ -196,13 +196,14 @@ struct LeaseClients: ClientKind {
       context.count(.leasesGranted, of: operation.load, by: 1)
       holders[holder].deadline = now + Self.firstKeepAliveTimeout
       (holders[holder].lease, holders[holder].nextKeepAlive) = (request.lease, now)
-      holders[holder].obstacles = []
+      (holders[holder].isLeaseNew, holders[holder].obstacles) = (true, [])
       attachKey(0, of: holder, &context)
     case (.grant, _): holders[holder].stage = .idle
     case (.attach(let number), _) where holders[holder].stage == .attaching:
       attachKey(outcome == .succeeded ? number + 1 : number, of: holder, &context)
-    case (.keepAlive, .succeeded) where request.ttl == 0: loseLease(of: holder, &context)
     case (.keepAlive, .succeeded):
+      holders[holder].isLeaseNew = false
+      guard request.ttl > 0 else { return loseLease(of: holder, &context) }
       holders[holder].deadline = now + .seconds(request.ttl)
       holders[holder].nextKeepAlive = now + .seconds(request.ttl) / 3
       (holders[holder].lastAnswered, holders[holder].obstacles) = (operation.intended, [])
@@ -284,9 +285,10 @@ struct LeaseClients: ClientKind {
   /// Counts the holder's lease as lost. The next round of its loop asks for a new one.
   private mutating func loseLease(of holder: Int, _ context: inout ClientContext) {
     context.count(.leasesLost, of: holders[holder].load, by: 1)
-    let labels = context.engine.plan.labels(
+    var labels = context.engine.plan.labels(
       region: context.loads[holders[holder].load].plan.region,
       kind: holders[holder].causeOfLoss(at: context.now).rawValue)
+    if holders[holder].isLeaseNew { labels = labels.adding(.operation, "firstKeepAlive") }
     context.engine.emit(.count(.leasesLostBy, labels, 1))
     context.engine.trace(.leaseLost(in: context.loads[holders[holder].load].cluster))
     holders[holder].stage = .idle

@@ -24,6 +24,8 @@ struct LeaseHolder: Sendable {
   var nextDeadlineCheck: SimTime = .zero
   /// The time at which the newest keepalive that has been answered was due.
   var lastAnswered: SimTime = .zero
+  /// Whether no keepalive of its current lease has been answered yet.
+  var isLeaseNew: Bool = true
   /// What has held up the renewal in each round since the last response.
   var obstacles: [RenewalObstacle] = []
 

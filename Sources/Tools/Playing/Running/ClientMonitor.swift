@@ -192,7 +192,7 @@ extension TracedRun {
       let etcd = isHub ? "the hub's etcd" : "etcd"
       switch engine.obstacleToElection(in: cluster) {
       case .noQuorum: return "\(etcd) has no quorum"
-      case .reconnecting: return "an election waits for TCP's next retransmission"
+      case .reconnecting: return "an election waits for TCP to retransmit or reconnect"
       case .oldLog: return "no member that reaches a majority has a recent enough log"
       default: return "\(etcd) has no leader"
       }
@@ -205,7 +205,7 @@ extension TracedRun {
     guard engine.isRunning(member) else { return "\(subject) is not running" }
     switch engine.obstacle(between: member, andLeader: leader) {
     case .memberCutOff: return "\(subject) cannot reach the leader"
-    case .reconnecting: return "\(subject) waits for TCP's next retransmission"
+    case .reconnecting: return "\(subject) waits for TCP to retransmit or reconnect"
     default: return nil
     }
   }

@@ -176,8 +176,9 @@ extension CopyTracer {
       let cause = story.account.words(for: .skipped).detailed
       return "It is never copied to \(story.plan.shortName(of: cluster)), because of \(cause)."
     }
-    let waits = notableWaits(of: route).map {
-      "\($0.total.plainText) by \(story.account.words(for: $0.cause).detailed)"
+    let waits = notableWaits(of: route).map { cause, total, _ in
+      let words = story.account.words(for: cause, lasting: total.nanoseconds)
+      return "\(total.plainText) by \(words.detailed)"
     }
     guard !waits.isEmpty, route.isExpected else { return nil }
     return

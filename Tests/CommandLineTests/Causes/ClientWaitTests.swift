@@ -1,0 +1,128 @@
+import FedsimTestSupport
+import XCTest
+
+/// The waits of etcd's clients depend on their policy and on the kind of their requests.
+final class ClientWaitTests: XCTestCase {
+  private static let threeRegions: String = """
+    duration: 70s
+    regions: [us-east-1, us-west-2, eu-west-1]
+    groups:
+      - { name: etcd, members: { us-east-1: 1, us-west-2: 1, eu-west-1: 1 }, leader: us-east-1 }
+
+    """
+
+  override func setUpWithError() throws { try LongRun.require() }
+
+  func testANewLeaseThatIsGivenUpIsNotBlamedOnItsTTL() throws {
+    let text =
+      Self.threeRegions + """
+        load: { from: us-east-1, members: roundRobin, operation: lease, clients: 30, lease: { ttl: 15s } }
+        faults: [{ at: 20s, for: 25s, kind: partition, isolate: us-west-2 }]
+        """
+    // No lease of two minutes can expire in this run, but half of the holders start in the cut.
+    for (ttl, canExpire) in [("15s", true), ("2m", false)] {
+      let report = try PrintedReport.of(text, ["load.lease.ttl=\(ttl)"])
+      let parts = try XCTUnwrap(report.cause(of: "leasesLost")).parts
+      XCTAssertEqual(parts.contains { $0.setting == "load.lease.ttl" }, canExpire, report.screen)
+      XCTAssertTrue(canExpire || parts.allSatisfy { $0.cause.contains("given up") }, report.screen)
+      XCTAssertFalse(report.screen.contains("expire"), report.screen)
+    }
+  }
+
+  func testAnElectionThatTakesOneRoundIsNotBlamedOnItsTimeout() throws {
+    // The isolated leader keeps asking for pre-votes, which does not delay the others.
+    let report = try PrintedReport.of(
+      Self.threeRegions + """
+        load: { from: us-west-2, operation: put, arrivals: { poisson: 20/s } }
+        faults: [{ at: 10s, for: 20s, kind: partition, isolate: us-east-1 }]
+        """)
+    let parts = try XCTUnwrap(report.cause(of: "apiDowntime")).parts
+    let election = try XCTUnwrap(parts.first { $0.cause == "the election of a new leader" })
+    // The pre-vote and the vote each take a round trip of 116 ms.
+    XCTAssertEqual(Double(election.amount), 232e6, accuracy: 110e6)
+    XCTAssertNil(election.setting)
+  }
+
+  func testAMedianThatMovesToAFartherMemberIsBlamedOnTheSlowDisk() throws {
+    for seed in ["1", "2", "3"] {
+      let found = try printedVerdict(
+        Self.threeRegions + """
+          load: { from: us-west-2, members: roundRobin, arrivals: { poisson: 5/s } }
+          faults: [{ at: 20s, for: 23s, kind: slowDisk, target: us-west-2, extra: 300ms }]
+          """, "run", "--seed", seed)
+      XCTAssertTrue(found.contains(/median write[^.]*slowed-down disk/), found)
+      XCTAssertFalse(found.contains("nearest"), found)
+    }
+  }
+
+  func testOnlyClientsThatStayWithTheirMemberWaitForTheirTimeout() throws {
+    for (policy, waits) in [("nearest", true), ("leader", false), ("roundRobin", false)] {
+      let found = try printedVerdict(
+        Self.threeRegions + """
+          load: { from: us-east-1, members: \(policy), arrivals: { poisson: 20/s } }
+          faults: [{ at: 20s, for: 30s, kind: pause, target: leader }]
+          """)
+      XCTAssertEqual(found.contains("until they time out"), waits, found)
+    }
+  }
+
+  func testASerializableReadThatLeavesItsRegionWaitsForTheRoundTrip() throws {
+    func text(fault: String) -> String {
+      Self.threeRegions + """
+        load: { from: eu-west-1, operation: serializableGet, arrivals: { poisson: 20/s } }
+        faults: [{ at: 20s, for: 30s, \(fault) }]
+        """
+    }
+    let crash = try printedVerdict(text(fault: "kind: crash, target: eu-west-1"))
+    XCTAssertTrue(crash.contains("because of the round trip to a member in another"), crash)
+    // Reads that are always remote are not slowed down by their usual round trip.
+    let delay = text(fault: "kind: linkDelay, between: [us-east-1, eu-west-1], rtt: 120ms")
+    let slow = try printedVerdict(delay, "run", "--set", "load.member=us-east-1a")
+    XCTAssertTrue(slow.contains("because of the delay that the fault adds"), slow)
+  }
+
+  func testARepeatedReadWaitsForWhatHasFailedItsFirstAttempt() throws {
+    let report = try PrintedReport.of(
+      Self.threeRegions + """
+        load:
+          - { from: us-east-1, operation: linearizableGet, members: roundRobin,
+              arrivals: { poisson: 20/s } }
+          - { from: us-east-1, members: roundRobin, arrivals: { poisson: 20/s } }
+        steps: [{ at: 20s, do: defragment, takes: 8s }]
+        """)
+    let waits = try XCTUnwrap(report.cause(of: "readTailInFault"), report.screen)
+    let blocked = try XCTUnwrap(waits.parts.first { $0.cause.contains("defragmentation") })
+    XCTAssertGreaterThan(blocked.amount, waits.total / 10 * 9)
+  }
+
+  func testAKeepaliveThatNeedsANewConnectionWaitsOneMoreRoundTrip() throws {
+    // The member closes its idle connection after 5 s, and the holder renews every 10 s.
+    let report = try PrintedReport.of(
+      Self.threeRegions
+        + "load: { from: eu-west-1, operation: lease, clients: 1, lease: { ttl: 30s } }")
+    let parts = try XCTUnwrap(report.cause(of: "keepAliveMedian"), report.screen).parts
+    let handshake = try XCTUnwrap(parts.first { $0.cause.contains("the connection that a member") })
+    XCTAssertEqual(Double(handshake.amount), 68e6, accuracy: 7e6)
+  }
+
+  func testRequestsThatFailOutsideTheDowntimeAreOnTheFirstScreen() throws {
+    // Behind such a disk, some writes succeed all the time, so the downtime is short.
+    let found = try printedVerdict(
+      Self.threeRegions + """
+        load: { from: everywhere, arrivals: { poisson: 20/s } }
+        faults: [{ at: 10s, for: 50s, kind: slowDisk, target: leader, extra: 3s }]
+        """)
+    XCTAssertTrue(found.contains(/\d\d% of the API requests sent from us-east-1 fail/), found)
+  }
+}
+
+extension XCTestCase {
+  /// Returns the verdict of the first screen on one line, without the bars of its list.
+  func printedVerdict(_ yaml: String, _ command: String = "run", _ options: String...) throws
+    -> String
+  {
+    let output = try Programs.fastest().output(of: [command, "-"] + options, input: yaml)
+    let paragraph = String(decoding: output, as: UTF8.self).split(separator: "\n\n").last ?? ""
+    return String(paragraph.replacing(/[\s#]+/, with: " "))
+  }
+}
