@@ -61,8 +61,8 @@ extension FederationAgent {
         writer.perform(step, &context)
       case .unknown, .noSpace:
         guard let lost = writer.lost(token.number) else { return }
-        // The caller gets the error at once, and backs off without waiting for its timeout.
-        if case .noSpace = outcome, let error = AgentMessage.write(lost.write).refusal {
+        // The API server passes etcd's error on, so the caller does not wait for its own timeout.
+        if let error = AgentMessage.write(lost.write).refusal {
           context.effects.append(.send(error, to: lost.caller, .control))
         }
         hub?.pushAgain([lost.write.object], to: lost.caller, at: context.now)

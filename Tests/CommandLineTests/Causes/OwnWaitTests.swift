@@ -12,15 +12,6 @@ final class OwnWaitTests: XCTestCase {
 
   override func setUpWithError() throws { try LongRun.require() }
 
-  /// Returns the verdict of the first screen on one line, without the bars of its list.
-  private func verdict(_ yaml: String, _ command: String = "run", _ options: String...) throws
-    -> String
-  {
-    let output = try Programs.fastest().output(of: [command, "-"] + options, input: yaml)
-    let paragraph = String(decoding: output, as: UTF8.self).split(separator: "\n\n").last ?? ""
-    return String(paragraph.replacing(/[\s#]+/, with: " "))
-  }
-
   private func federation(_ system: String, rate: String, fault: String) -> String {
     """
     duration: 120s
@@ -44,31 +35,59 @@ final class OwnWaitTests: XCTestCase {
       ("preset: ocm", "2/s", loss, "lost packets", "because of the round"),
       (
         "strategy: hubPush", "10/s", "for: 8s, kind: crash, group: c, target: leader",
-        "a lost call", "round trips and commits"
+        "lost in an election", "a lost call"
       ),
       (
         "strategy: hubPush", "1/s", "for: 30s, kind: pause, group: c, target: leader",
-        "a lost call", "because of an agent"
+        "an etcd member that does not answer", "a lost call"
       ),
     ]
     for row in rows {
-      let text = try verdict(federation(row.system, rate: row.rate, fault: row.fault))
+      let text = try printedVerdict(federation(row.system, rate: row.rate, fault: row.fault))
       XCTAssertTrue(text.contains(row.right), "\(row): \(text)")
       XCTAssertFalse(text.contains(row.wrong), "\(row): \(text)")
+    }
+  }
+
+  func testACopyWhoseCommitIsLostWaitsForEtcdsTimeoutAndOneBackoff() throws {
+    // The backoff of Argo CD begins at 10 s, and the others' adds at most a second.
+    for (preset, backoff) in [("argocd", 10e9), ("karmada-push", 0), ("karmada-pull", 0.5e9)] {
+      for length in ["3s", "20s"] {
+        let pause = "for: \(length), kind: pause, group: c, target: leader"
+        let report = try PrintedReport.of(
+          federation("preset: \(preset)", rate: "1/s", fault: pause))
+        let waits = try XCTUnwrap(report.cause(of: "lagLongest"), report.screen)
+        XCTAssertLessThan(Double(waits.total), 8e9 + backoff, report.screen)
+        // A member that resumes soon can still commit the copy.
+        if length == "20s" { XCTAssertGreaterThan(Double(waits.total), 6e9 + backoff) }
+        let trips = waits.parts.filter { $0.setting == "rtt" }.map(\.amount)
+        XCTAssertLessThan(trips.reduce(0, +), 1_000_000_000, report.screen)
+        XCTAssertFalse(report.screen.contains("retry.max"), report.screen)
+      }
+    }
+  }
+
+  func testAStalledConnectionIsNoOverload() throws {
+    let loss = "for: 60s, kind: linkLoss, between: [a, c], loss: 20%"
+    for seed in ["1", "2", "3"] {
+      let text = federation("preset: clustermesh", rate: "5/s", fault: loss)
+      let found = try printedVerdict(text, "run", "--seed", seed)
+      XCTAssertTrue(found.contains("lost packets"), found)
+      XCTAssertFalse(found.contains(" 0 are delivered"), found)
     }
   }
 
   func testWritersThatLoseTheHubAreNotBlamedOnTheirOwnQuorum() throws {
     let text = federation(
       "preset: karmada-push", rate: "1/s", fault: "for: 30s, kind: regionLoss, region: a")
-    let found = try verdict(text.replacing("from: a", with: "from: b"))
+    let found = try printedVerdict(text.replacing("from: a", with: "from: b"))
     XCTAssertTrue(found.contains("the outage of the hub"), found)
     XCTAssertFalse(found.contains("etcd's quorum"), found)
   }
 
   func testADefragmentationIsNotCalledAnFsync() throws {
     for operation in ["put", "linearizableGet", "serializableGet"] {
-      let found = try verdict(
+      let found = try printedVerdict(
         Self.twoSites + """
           load: { from: east, operation: \(operation), members: roundRobin,
             arrivals: { poisson: 20/s } }
@@ -84,14 +103,14 @@ final class OwnWaitTests: XCTestCase {
     for (system, time) in [("strategy: hubPull", "8s"), ("preset: kubefed", "3s")] {
       let step = "steps: [{ at: 20s, do: defragment, group: b, takes: \(time) }]"
       let text = federation(system, rate: "5/s", fault: "").replacing(/faults: .*/, with: step)
-      let found = try verdict(text)
+      let found = try printedVerdict(text)
       XCTAssertTrue(found.contains(/lag reaches [^-]*defragmentation/), found)
       if time == "3s" { XCTAssertFalse(found.contains("requestTimeout"), found) }
     }
   }
 
   func testAReadThatWaitsForTheLeadersDiskIsNotBlamedOnAFarMember() throws {
-    let found = try verdict(
+    let found = try printedVerdict(
       """
       duration: 50s
       regions: [{ name: a, rtt: { b: 25ms, c: 180ms } }, { name: b, rtt: { c: 200ms } }, c]
@@ -108,7 +127,7 @@ final class OwnWaitTests: XCTestCase {
   }
 
   func testAReadThatWaitsForAFollowersDiskIsExplained() throws {
-    let found = try verdict(
+    let found = try printedVerdict(
       """
       duration: 40s
       regions: [sa-east-1, ap-southeast-2]
@@ -125,7 +144,7 @@ final class OwnWaitTests: XCTestCase {
 
   func testClientsWhoseRequestHasFailedDoNotWaitForTheCrashedMember() throws {
     // The crash resets the write that is in flight, and the next one is due 4 s later.
-    let found = try verdict(
+    let found = try printedVerdict(
       Self.twoSites + """
         load: { from: east, operation: put, arrivals: { fixed: 0.25/s } }
         faults: [{ at: 20001ms, for: 20s, kind: crash, target: leader }]
@@ -148,7 +167,7 @@ final class OwnWaitTests: XCTestCase {
     let text = federation("strategy: snapshotDiff", rate: "3/s", fault: "")
       .replacing("fixed", with: "poisson").replacing("c: 60ms", with: "c: 300ms")
       .replacing("c: 70ms", with: "c: 300ms").replacing(/faults: .*/, with: "")
-    let found = try verdict(text)
+    let found = try printedVerdict(text)
     XCTAssertTrue(found.contains("round trips and commits on the way"), found)
     XCTAssertTrue(found.contains("the interval between full lists"), found)
   }
@@ -156,16 +175,16 @@ final class OwnWaitTests: XCTestCase {
   func testAPausedMemberIsNeitherCutOffNorWaitingForAnElection() throws {
     let pause = "for: 5s, kind: pause, target: leader"
     let hub = federation("strategy: hubPush", rate: "5/s", fault: pause + ", group: a")
-    let forwarded = try verdict(hub.replacing("from: a", with: "from: b"))
+    let forwarded = try printedVerdict(hub.replacing("from: a", with: "from: b"))
     XCTAssertTrue(forwarded.contains("down or paused"), forwarded)
-    let patient = try verdict(
+    let patient = try printedVerdict(
       Self.twoSites + "load: { from: east, arrivals: { poisson: 20/s } }\n"
         + "faults: [{ at: 20s, \(pause) }]", "run", "--set", "electionTimeout=10s")
     XCTAssertTrue(patient.contains("an unresponsive leader that no election has replaced"), patient)
   }
 
   func testKeepalivesAreNotBlamedOnTheTimeoutOfAnotherLoad() throws {
-    let found = try verdict(
+    let found = try printedVerdict(
       Self.twoSites + """
         load:
           - { from: west, operation: put, arrivals: { poisson: 20/s }, timeout: 2s }
@@ -193,15 +212,15 @@ final class OwnWaitTests: XCTestCase {
 
   func testALeadThatComesFromBackoffIsCalledFragile() throws {
     let lead = "TCP's backoff after the cut"
-    let byBackoff = try verdict(Self.cutOffWest, "compare", "--vary", "leader=east,west")
+    let byBackoff = try printedVerdict(Self.cutOffWest, "compare", "--vary", "leader=east,west")
     XCTAssertTrue(byBackoff.contains(lead), byBackoff)
     let members = #"groups.members={"east":3,"west":2},{"east":2,"west":3}"#
     let fromWest = Self.cutOffWest.replacing("everywhere", with: "west")
-    let byQuorum = try verdict(fromWest, "compare", "--vary", members)
+    let byQuorum = try printedVerdict(fromWest, "compare", "--vary", members)
     XCTAssertFalse(byQuorum.contains(lead), byQuorum)
     let cut = federation(
       "strategy: hubPull", rate: "3/s", fault: "for: 20s, kind: partition, isolate: c")
-    let byDistance = try verdict(cut, "compare", "--vary", "rtt=20ms,100ms")
+    let byDistance = try printedVerdict(cut, "compare", "--vary", "rtt=20ms,100ms")
     XCTAssertFalse(byDistance.contains("Before the fault") && byDistance.contains(lead), byDistance)
   }
 
@@ -233,15 +252,15 @@ final class OwnWaitTests: XCTestCase {
         services: [{ name: web, endpoints: { east: 3, west: 1 } }]
       load: { from: east, operation: call, arrivals: { poisson: 100/s } }
       """
-    let found = try verdict(text)
+    let found = try printedVerdict(text)
     let sentence = /(\d+)% of the calls to web from east go to west, because of load balancing/
     let share = try XCTUnwrap(found.firstMatch(of: sentence).flatMap { Double($0.1) }, found)
     XCTAssertEqual(share, 25, accuracy: 3)
-    let local = try verdict(text, "run", "--set", "endpointChoice=localFirst")
+    let local = try printedVerdict(text, "run", "--set", "endpointChoice=localFirst")
     XCTAssertFalse(local.contains("go to west"), local)
-    let pinned = try verdict(text, "run", "--set", "load.endpointCluster=west")
+    let pinned = try printedVerdict(text, "run", "--set", "load.endpointCluster=west")
     XCTAssertTrue(pinned.contains("go to west, because their load asks"), pinned)
-    let remote = try verdict(text.replacing("east: 3, ", with: ""))
+    let remote = try printedVerdict(text.replacing("east: 3, ", with: ""))
     XCTAssertTrue(remote.contains("because it has no endpoint in east"), remote)
   }
 
@@ -252,8 +271,8 @@ final class OwnWaitTests: XCTestCase {
         faults: [{ at: 10s, for: 5s, \(repeating)kind: crash, target: leader }]
         """
     }
-    let repeated = try verdict(text(repeating: "every: 20s, times: 3, "))
+    let repeated = try printedVerdict(text(repeating: "every: 20s, times: 3, "))
     XCTAssertTrue(repeated.contains("leader of etcd changes 3 times"))
-    XCTAssertFalse(try verdict(text(repeating: "")).contains("leader of etcd changes"))
+    XCTAssertFalse(try printedVerdict(text(repeating: "")).contains("leader of etcd changes"))
   }
 }

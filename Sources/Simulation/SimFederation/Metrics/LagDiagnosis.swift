@@ -124,7 +124,10 @@ struct LagDiagnosis: Sendable {
     }
     if link.origin == setup.authority, needsHub ?? true, let cause = hubLagCause(transport, engine)
     {
-      if transport.hasCommitFromEarlierTerm(in: link.origin, engine) { return .lostCommit }
+      let committers = cause == .workers ? [link.origin, link.importer] : [link.origin]
+      if committers.contains(where: { transport.hasCommitFromEarlierTerm(in: $0, engine) }) {
+        return .lostCommit
+      }
       if cause == .workers, awaitsLostCall(on: link, transport, engine) { return .lostCall }
       // Further workers would wait for the same lost packets.
       let waitsForPackets =

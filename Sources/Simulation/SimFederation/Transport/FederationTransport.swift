@@ -15,6 +15,8 @@ public struct FederationTransport: Sendable {
     let cluster: ClusterID
     let token: CommitToken
     let proposedAt: SimTime
+    /// The term of the agent's member at that time.
+    let term: Term
     /// The number of mutations that count toward a rate limit, which excludes a mirror's cursor.
     let writes: Int
     /// The mutations, until they are passed to an API server.
@@ -173,18 +175,19 @@ public struct FederationTransport: Sendable {
   // MARK: Transactions
 
   /// Proposes an agent's transaction to its etcd member, after `work` of processing time. Returns
-  /// false if that member is down or paused.
+  /// false if that member is down. A paused one takes it when it resumes.
   mutating func propose(
     _ mutations: [Mutation], _ token: CommitToken, in cluster: ClusterID, after work: SimDuration,
     _ engine: inout Engine
   ) -> Bool {
     let m = localMembers[cluster]
     let usesAPIServer = usesAPIServers && isFull[cluster]
-    guard usesAPIServer ? agents[cluster].isServing : engine.isRunning(m) else { return false }
+    guard usesAPIServer ? agents[cluster].isServing : engine.members[m].isUp else { return false }
     let writes = mutations.count - (token.part == .hub ? 0 : 1)
     let slot = commits.insert(
       Commit(
-        cluster: cluster, token: token, proposedAt: engine.now, writes: writes,
+        cluster: cluster, token: token, proposedAt: engine.now, term: engine.members[m].node.term,
+        writes: writes,
         unsent: usesAPIServer ? mutations : []))
     let number = CommitNumber(slot: slot, generation: commits.generation(of: slot))
     let isFirst = deadlines[cluster].nextDeadline == nil
@@ -260,17 +263,17 @@ public struct FederationTransport: Sendable {
     Array(deadlines[cluster].removeAll())
   }
 
-  /// Returns whether `cluster` has a transaction in flight that predates its leader's election.
+  /// Returns whether `cluster` has a transaction in flight that its member took in an earlier term.
+  /// A member that was paused or cut off can do that long after the election.
   func hasCommitFromEarlierTerm(in cluster: ClusterID, _ engine: Engine) -> Bool {
     guard let leader = engine.groups[cluster].reachableLeader,
       let elected = engine.runtimes[leader].electedAt,
       let deadline = deadlines[cluster].nextDeadline,
-      deadline - engine.plan.groups[cluster].requestTimeout < elected
+      deadline - engine.plan.groups[cluster].requestTimeout
+        < max(elected, engine.disruptions.lastEnded)
     else { return false }
-    return deadlines[cluster].contains { number in
-      commits.generation(of: number.slot) == number.generation
-        && commits[number.slot]?.proposedAt ?? elected < elected
-    }
+    let term = engine.members[leader].node.term
+    return deadlines[cluster].contains { commit($0)?.term ?? term < term }
   }
 }
 
