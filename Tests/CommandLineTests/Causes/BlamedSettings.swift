@@ -35,7 +35,8 @@ struct BlamedSettings {
   }
 
   /// Requires that `--set` accepts every key, and that each printed one gains half of its claim.
-  func check() throws {
+  /// Only the key of a `knownMiss` must gain less in some figure.
+  func check(knownMiss: Setting? = nil) throws {
     let (outcome, card) = (causes.outcome, causes.card)
     CauseEvidence(design: design, outcome: outcome).check(context)
     var claims = card.callOutages.map { ($0.downtime, causes.callDowntime($0.downtime)) }
@@ -53,15 +54,21 @@ struct BlamedSettings {
       reruns[overrides] = found
       return found
     }
+    var hasMissed = false
     for case (let figure, let found?) in claims {
       for part in found.parts { checkIsAccepted(part.cause) }
       guard let overrides = try cure(of: found.cause, in: found.row, figure) else { continue }
       let before = size(of: found, figure, in: causes)
       let after = size(of: found, figure, in: try rerun(overrides))
+      let least = before * Double(found.gain) / Double(found.total) / 2
+      if found.cause.setting == knownMiss, before - after < least {
+        hasMissed = true
+        continue
+      }
       XCTAssertGreaterThanOrEqual(
-        before - after, before * Double(found.gain) / Double(found.total) / 2,
-        "\(overrides): \(found.sentence(in: outcome))\(context)")
+        before - after, least, "\(overrides): \(found.sentence(in: outcome))\(context)")
     }
+    XCTAssertEqual(hasMissed, knownMiss != nil, "This known miss has gone.\(context)")
     // A cause without parts claims its whole figure.
     for row in card.harms where !causes.allBreakdowns.contains(where: { $0.row == row }) {
       guard let figure = card.stated(row), let cause = causes.reason(for: row)?.cause,

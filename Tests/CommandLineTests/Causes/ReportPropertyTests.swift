@@ -11,6 +11,32 @@ import XCTest
 /// What a report says must hold up when the scenario is changed and run again. The full form
 /// tries 500 random scenarios, in parts that can run in parallel.
 final class ReportPropertyTests: XCTestCase {
+  /// The seeds of each part in which the blamed wait is the true one, but its key gains less than
+  /// half of it. Trace a new miss before you add it here.
+  private static let knownMisses: [UInt64: [UInt64: Setting]] = [
+    // After a shorter cut, the packet loss of the other fault stalls the connection instead.
+    0: [80: .faultLength],
+    1: [
+      // Another change then is the slowest, and waits for the slow disk of the other fault.
+      25: .faultLoss,
+      // The shorter timeout loses a round to a split vote, here and in part 6.
+      47: .electionTimeout,
+    ],
+    6: [
+      47: .electionTimeout, 146: .electionTimeout,
+      // The changes come in one burst, whose trips take longer once no worker holds it back.
+      21: .hubWorkers,
+      // Another wait takes over: for the hub's slow disk, and for a dead stream.
+      83: .hubWrites, 118: .electAtHub,
+      // The shorter timeout fails requests that otherwise outlast a later reconnection.
+      92: .clientTimeout,
+    ],
+  ]
+
+  /// The harm that a harmless fault is known to add, by part and seed. Full lists grow with the
+  /// store, so the lag after any fault exceeds that before it.
+  private static let knownHarms: [UInt64: [UInt64: Set<String>]] = [2: [80: ["lagMedianAfter"]]]
+
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
   func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
   func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
@@ -45,7 +71,8 @@ final class ReportPropertyTests: XCTestCase {
       var draws = Draws(seed: seed, .operations, 6)
       let design = RandomDesign(leasesOrHub: &draws)
       let context = "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)"
-      try BlamedSettings(in: design, design.outcome(), context).check()
+      try BlamedSettings(in: design, design.outcome(), context)
+        .check(knownMiss: Self.knownMisses[6]?[seed])
     }
   }
 
@@ -75,8 +102,10 @@ final class ReportPropertyTests: XCTestCase {
       checkUnendedHarms(in: report, of: outcome, context)
       try checkComparison(of: design, outcome, context)
       try checkLongerRun(of: design, report, context)
-      try checkHarmlessFault(of: design, report, context)
-      try BlamedSettings(in: design, outcome, context).check()
+      try checkHarmlessFault(
+        of: design, report, adding: Self.knownHarms[part]?[seed] ?? [], context)
+      try BlamedSettings(in: design, outcome, context)
+        .check(knownMiss: Self.knownMisses[part]?[seed])
     }
   }
 
@@ -150,14 +179,14 @@ final class ReportPropertyTests: XCTestCase {
 
   /// A harmless fault is not named as a cause, and adds no harm.
   private func checkHarmlessFault(
-    of design: RandomDesign, _ report: PrintedReport, _ context: String
+    of design: RandomDesign, _ report: PrintedReport, adding known: Set<String>, _ context: String
   ) throws {
     guard design.faults.contains(RandomDesign.harmlessFault) else { return }
     XCTAssertFalse(report.screen.contains(/slowed-down|faults\.extra/), context)
     // Beside another fault, it shifts the phases of timers as another seed would.
     guard design.faults.count == 1 else { return }
     let calm = try PrintedReport.of(design.text, ["faults=[]"], seed: design.seed)
-    XCTAssertEqual(Set(report.harms).subtracting(calm.harms), [], context)
+    XCTAssertEqual(Set(report.harms).subtracting(calm.harms), known, context)
   }
 
   /// Returns the figures of the clients whom a fault has slowed down, before it and under it. A
