@@ -104,6 +104,11 @@ extension FederationAgent {
     hub?.pushes?.hasGivenUp(on: target) ?? false
   }
 
+  /// Returns whether this hub pushes nothing to `target`, because that is NotReady.
+  package func withholdsPushes(from target: ClusterID) -> Bool {
+    hub?.pushes?.hasLeft(target) ?? false
+  }
+
   /// Returns whether a call that this hub sent to `target` before `time` is still unanswered.
   package func awaitsCall(to target: ClusterID, sentBefore time: SimTime) -> Bool {
     hub?.pushes?.hasCallInFlight(to: target, sentBefore: time) ?? false

@@ -103,6 +103,9 @@ struct RemoteCalls: Sendable {
     queue.waitingCount == 0 && failed[target]?.isEmpty == false
   }
 
+  /// Returns whether attempts for `target` fail at once, because it is known to be down.
+  func hasLeft(_ target: ClusterID) -> Bool { gone.contains(target) }
+
   /// The target of each call that waits for an answer.
   var targetsInFlight: [ClusterID] { inFlight.map { items[$0.item].target } }
 

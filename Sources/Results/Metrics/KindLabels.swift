@@ -184,8 +184,10 @@ public enum LagCause: String, CaseIterable, Sendable {
   case orphaned
   /// An agent has yet to leave an etcd member that does not answer.
   case silentMember
-  /// A hub's workers wait for commits that a fault of its disks has slowed down.
+  /// A hub's workers wait for commits that a fault of the disks has slowed down.
   case slowDisk
+  /// A hub pushes nothing to a cluster until its health check finds it Ready again.
+  case notReady
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

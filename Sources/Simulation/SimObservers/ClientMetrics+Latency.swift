@@ -72,7 +72,7 @@ extension ClientMetrics {
       quorumCompletedBy: decider)
   }
 
-  /// Records the round trip of a serializable read, which has no other parts, if it left its region.
+  /// Records the round trip of a serializable read that has left its region.
   @inline(__always) mutating func recordTripIfRemote(
     of operation: Operation, in part: RunPart, _ context: ClientContext
   ) {

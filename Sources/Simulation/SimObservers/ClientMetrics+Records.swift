@@ -49,21 +49,7 @@ extension ClientMetrics {
         }
       }
     }
-    for (tally, load) in zip(loads, plan.loads) {
-      let labels = plan.labels(cluster: tally.cluster, region: tally.region)
-        .adding(.load, load.name)
-      tally.unanswered.addMetrics(labels, to: &records)
-      for (_, own) in tally.parts.all {
-        records.merge(.remoteReadTrip, labels, own.remoteReadTrips)
-      }
-      for (kind, meter) in tally.outages?.kinds ?? [] {
-        let own = labels.adding(.operation, kind.rawValue)
-        records.add(own, [.loadDowntime: meter.downtime.nanoseconds])
-        records.addDowntime(.loadDowntime, own, meter.gaps)
-        guard meter.unrecovered > .zero else { continue }
-        records.markCutShort(.loadDowntime, own, age: meter.unrecovered)
-      }
-    }
+    addMetricsOfLoads(to: &records)
     // Without any disturbance, the longest gap between successes is ordinary latency.
     let isUndisturbed =
       leaderTrouble.isEmpty && phases.disturbances.isEmpty
@@ -82,6 +68,25 @@ extension ClientMetrics {
             .operation, kind.rawValue)
           add(meter, as: .kindDowntime, stages: .kindDowntimeStage, labels, to: &records)
         }
+      }
+    }
+  }
+
+  /// Adds what each load has measured over the whole run.
+  private func addMetricsOfLoads(to records: inout RunRecords) {
+    for (tally, load) in zip(loads, plan.loads) {
+      let labels = plan.labels(cluster: tally.cluster, region: tally.region)
+        .adding(.load, load.name)
+      tally.unanswered.addMetrics(labels, to: &records)
+      for (_, own) in tally.parts.all {
+        records.merge(.remoteReadTrip, labels, own.remoteReadTrips)
+      }
+      for (kind, meter) in tally.outages?.kinds ?? [] {
+        let own = labels.adding(.operation, kind.rawValue)
+        records.add(own, [.loadDowntime: meter.downtime.nanoseconds])
+        records.addDowntime(.loadDowntime, own, meter.gaps)
+        guard meter.unrecovered > .zero else { continue }
+        records.markCutShort(.loadDowntime, own, age: meter.unrecovered)
       }
     }
   }

@@ -16,7 +16,8 @@ final class ClientWaitTests: XCTestCase {
   func testANewLeaseThatIsGivenUpIsNotBlamedOnItsTTL() throws {
     let text =
       Self.threeRegions + """
-        load: { from: us-east-1, members: roundRobin, operation: lease, clients: 30, lease: { ttl: 15s } }
+        load: { from: us-east-1, members: roundRobin, operation: lease, clients: 30,
+          lease: { ttl: 15s } }
         faults: [{ at: 20s, for: 25s, kind: partition, isolate: us-west-2 }]
         """
     // No lease of two minutes can expire in this run, but half of the holders start in the cut.
@@ -63,6 +64,8 @@ final class ClientWaitTests: XCTestCase {
           faults: [{ at: 20s, for: 30s, kind: pause, target: leader }]
           """)
       XCTAssertEqual(found.contains("until they time out"), waits, found)
+      // A shorter election would not end the wait for that timeout.
+      XCTAssertEqual(found.contains("groups.electionTimeout"), !waits, found)
     }
   }
 
@@ -103,6 +106,29 @@ final class ClientWaitTests: XCTestCase {
     let parts = try XCTUnwrap(report.cause(of: "keepAliveMedian"), report.screen).parts
     let handshake = try XCTUnwrap(parts.first { $0.cause.contains("the connection that a member") })
     XCTAssertEqual(Double(handshake.amount), 68e6, accuracy: 7e6)
+  }
+
+  func testEvenAFewFailedRequestsHaveACause() throws {
+    let found = try printedVerdict(
+      Self.threeRegions + """
+        load: { from: us-west-2, clients: 4 }
+        faults: [{ at: 20s, for: 30s, kind: crash, target: us-west-2 }]
+        """)
+    XCTAssertTrue(found.contains(/0\.\d+% of the API requests fail, because/), found)
+  }
+
+  func testAQueueTowardALostRegionDoesNotExplainTheDowntime() throws {
+    let found = try printedVerdict(
+      """
+      duration: 40s
+      regions: [us-east-1, us-east-2, us-west-2]
+      groups:
+        - { name: etcd, members: { us-east-1: 1, us-east-2: 1, us-west-2: 1 }, leader: us-east-1 }
+      load: { from: us-east-2, members: leader, arrivals: { poisson: 30/s } }
+      faults: [{ at: 20s, kind: regionLoss, region: us-east-1 }]
+      """)
+    XCTAssertTrue(found.contains("the election of a new leader"), found)
+    XCTAssertFalse(found.contains("to us-east-1"), found)
   }
 
   func testRequestsThatFailOutsideTheDowntimeAreOnTheFirstScreen() throws {

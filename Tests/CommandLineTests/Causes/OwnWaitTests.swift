@@ -67,6 +67,29 @@ final class OwnWaitTests: XCTestCase {
     }
   }
 
+  func testAHubThatWaitsForAMemberIsNotBlamedOnItsOwnSettings() throws {
+    // KubeFed probes every 10 s, and no backoff of at most 1 s lasts that long.
+    let system = "preset: kubefed, controllers: { retry: { min: 100ms, max: 1s } }"
+    let crash = "for: 30s, kind: crash, group: c, target: c"
+    let report = try PrintedReport.of(federation(system, rate: "1/s", fault: crash))
+    let parts = try XCTUnwrap(report.cause(of: "lagLongest"), report.screen).parts
+    XCTAssertTrue(parts.contains { $0.cause.contains("Ready again") }, report.screen)
+    XCTAssertFalse(parts.contains { $0.cause.contains("backoff") && $0.amount > 1_200_000_000 })
+
+    let disk = "for: 30s, kind: slowDisk, group: c, target: c, extra: 3s"
+    let slow = try printedVerdict(federation("preset: argocd", rate: "2/s", fault: disk))
+    XCTAssertTrue(slow.contains("disk of the cluster c"), slow)
+    XCTAssertFalse(slow.contains("because of the hub's worker pool"), slow)
+  }
+
+  func testTheLagSaysThatItLeavesOutAnEvictedCluster() throws {
+    let crash = "for: 60s, kind: crash, group: c, target: c"
+    for (preset, evicts) in [("ocm", true), ("karmada-pull", false)] {
+      let found = try printedVerdict(federation("preset: \(preset)", rate: "3/s", fault: crash))
+      XCTAssertEqual(found.contains("the lag leaves that time out"), evicts, found)
+    }
+  }
+
   func testAStalledConnectionIsNoOverload() throws {
     let loss = "for: 60s, kind: linkLoss, between: [a, c], loss: 20%"
     for seed in ["1", "2", "3"] {

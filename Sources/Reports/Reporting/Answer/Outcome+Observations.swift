@@ -16,6 +16,12 @@ extension Outcome {
     return "the leader of \(owner) changes \(limit)\(times)"
   }
 
+  /// A clause on the time that the lag leaves out; nil unless a hub has evicted a cluster.
+  var evictionBesideLag: String? {
+    guard hasData(.failover, filter: FailoverStage.evicted.filter) else { return nil }
+    return "the hub evicts a cluster and assigns it no changes, so the lag leaves that time out"
+  }
+
   /// A clause on the region and service with the largest share of calls that are served in other
   /// regions; nil if that is below 1%.
   var callsLeavingRegion: String? {

@@ -60,6 +60,7 @@ extension LagCause {
     case .silentMember:
       named("the wait for an etcd member that does not answer", .requestTimeout)
     case .slowDisk: .slowDisk
+    case .notReady: named("the time until the hub finds the cluster Ready again", nil)
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)

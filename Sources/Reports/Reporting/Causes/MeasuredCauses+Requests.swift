@@ -119,10 +119,13 @@ extension MeasuredCauses {
     let stages = DowntimeStage.allCases.sorted {
       WaitKind.stage($0).order < WaitKind.stage($1).order
     }
+    let hasTimeout = records.contains { $0.labels[.kind] == DowntimeStage.clientTimeout.rawValue }
     return stages.flatMap { stage -> [StagePart] in
       let own = records.filter { $0.labels[.kind] == stage.rawValue }
       guard !own.isEmpty else { return [] }
-      let cause = causes.cause(of: stage, own)
+      var cause = causes.cause(of: stage, own)
+      // The clients' timeout runs during an election, so a shorter election would gain nothing.
+      if stage == .detection, hasTimeout { cause = cause.withoutSetting }
       let waits = (stage == .slowRequests && cause == .unexplained ? slowRequests : []).map {
         let regions = [$0.labels[.from], $0.labels[.to]].compactMap(\.self).distinct
         return (WaitKind($0.labels[.kind], among: WaitKind.ofRequests), regions, $0.scalar)
@@ -139,6 +142,7 @@ extension MeasuredCauses {
     let subject =
       "failed requests\(place(of: figure))\(words.isOneOfSeveral ? " " + words.during : "")"
     guard !isKubernetes else {
+      if row != .apiDowntime, figure.value ?? 0 < 10_000 { return nil }
       // Results before 0.4 have no root causes.
       let causes = counts(of: .apiRootCauses, like: figure)
       let all = causes.isEmpty ? counts(of: .apiFailed, like: figure) : causes

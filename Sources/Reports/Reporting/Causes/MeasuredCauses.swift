@@ -180,8 +180,7 @@ package struct MeasuredCauses {
     case .leasesLost: outcome.lostLeases(figure)
     case .leaseBlocks: outcome.blockingLease(figure)
     case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
-    case .requestsFailed, .requestsFailedInFault:
-      figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil
+    case .requestsFailed, .requestsFailedInFault: failedRequests(row, figure)
     case .deployBlocked: blockedDeployments(row, figure, parts: .deployBlockedBy)
     case .deployPartlyBlocked: blockedDeployments(row, figure, parts: .deployPartlyBlockedBy)
     case .podsMissingFor: longestMissingPods(figure)

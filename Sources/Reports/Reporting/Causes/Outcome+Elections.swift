@@ -27,13 +27,18 @@ extension Outcome {
     return causeInLinks("elections that never settle", scope)
   }
 
-  /// Returns why a leader that works has lost its role. Only a load that can fill a TCP window is
-  /// held up by it; otherwise the window fills with the entries that new leaders send again.
+  /// Returns whether a queue of this `kind` can hold up a cluster. Slow start does not, nor does a
+  /// TCP window unless the load fills it; otherwise it has only the entries that are sent again.
+  func canHoldUpRaft(_ kind: QueueKind) -> Bool {
+    guard kind == .window else { return kind != .slowStart }
+    return hasData(.overloadOffered, filter: Labels(.kind, kind.rawValue))
+  }
+
+  /// Returns why a leader that works has lost its role.
   func causeOfStepDowns(in scope: CauseScope, areRepeated: Bool) -> RootCause {
     let elections = areRepeated ? "elections that never settle" : "an election"
-    let isFull = hasData(.overloadOffered, filter: Labels(.kind, QueueKind.window.rawValue))
     let queue = Bottleneck(in: self, scope, waitingAtLeast: 100_000_000) {
-      $0 != .slowStart && $0 != .linkDelay && ($0 != .window || isFull)
+      $0 != .linkDelay && canHoldUpRaft($0)
     }
     if let queue {
       return RootCause(

@@ -176,7 +176,9 @@ struct StageCauses {
   /// The queue that was long for a good part of the harm; nil if there is none.
   var queue: RootCause? {
     let wait = min(100_000_000, (outcome.duration(ofSetting: .clientTimeout) ?? .max) / 4)
-    return Bottleneck(in: outcome, scope, waitingAtLeast: wait, lasting: length / 4)?.cause
+    return Bottleneck(
+      in: outcome, scope, waitingAtLeast: wait, lasting: length / 4, where: outcome.canHoldUpRaft
+    )?.cause
   }
 }
 

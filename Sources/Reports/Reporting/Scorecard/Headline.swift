@@ -44,7 +44,9 @@ struct Headline {
   /// The clauses on a single design that answer common questions, whether or not it has a harm.
   var observations: [String] {
     guard outcomes.count == 1 else { return [] }
-    return [outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion].compactMap(\.self)
+    let eviction = table.harms.first?.isLag == true ? outcomes[0].evictionBesideLag : nil
+    return [eviction, outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion]
+      .compactMap(\.self)
   }
 
   /// Whether etcd's clients have a downtime, but most of their failed requests lie outside it.

@@ -117,6 +117,7 @@ struct LagDiagnosis: Sendable {
     {
       return cause
     }
+    if transport.agents[link.origin].withholdsPushes(from: link.importer) { return .notReady }
     // A hub that pushes also holds up the copies for which it has not made a call yet.
     let needsHub = pastHub.map {
       setup.strategy.carrier == .push
@@ -202,7 +203,7 @@ struct LagDiagnosis: Sendable {
   /// Returns the fault that holds the hub's workers, or else that there are too few of them.
   private func causeOfBusyWorkers(_ transport: FederationTransport, _ engine: Engine) -> LagCause {
     if let cause = silence(in: transport.silentUntil.keys, transport, engine) { return cause }
-    if hasSlowDisk(setup.center, engine) { return .slowDisk }
+    if slowDiskBehindWorkers(transport, engine) != nil { return .slowDisk }
     let waitsForPackets = transport.agents[setup.center].mostlyAwaitsCalls { member in
       isRetransmitting(between: setup.center, and: member, engine)
     }
@@ -211,6 +212,18 @@ struct LagDiagnosis: Sendable {
       isCongested(from: setup.center, to: member, engine)
     }
     return waitsForLink ? .link : .workers
+  }
+
+  /// Returns the cluster whose slowed-down disks hold the hub's workers; nil if there is none.
+  func slowDiskBehindWorkers(_ transport: FederationTransport, _ engine: Engine) -> ClusterID? {
+    if hasSlowDisk(setup.center, engine) { return setup.center }
+    var slowMember: ClusterID?
+    let areHeld = transport.agents[setup.center].mostlyAwaitsCalls { member in
+      guard hasSlowDisk(member, engine) else { return false }
+      slowMember = member
+      return true
+    }
+    return areHeld ? slowMember : nil
   }
 
   /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.

@@ -35,7 +35,8 @@ extension LagDiagnosis {
     let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
     let cause = hubLagCause(transport, engine) ?? usual
     if cause == .silentMember { return waitForSilentMember(transport, engine) }
-    return cause == .slowDisk ? LagWait(.queue(.slowDisk), at: hub) : LagWait(.lag(cause))
+    guard cause == .slowDisk else { return LagWait(.lag(cause)) }
+    return LagWait(.queue(.slowDisk), at: slowDiskBehindWorkers(transport, engine))
   }
 
   /// Returns `cause`, which delays the copies on `link`, with its place.
@@ -51,7 +52,7 @@ extension LagDiagnosis {
     case _ where clusters.contains { isBlocked($0, transport, engine) }:
       return LagWait(.stage(.backendBlocked))
     case .silentMember: return waitForSilentMember(transport, engine)
-    case .slowDisk: return LagWait(.queue(.slowDisk), at: setup.center)
+    case .slowDisk: return LagWait(.queue(.slowDisk), at: slowDiskBehindWorkers(transport, engine))
     case .link:
       guard let queue = longestQueue(on: link, engine) else { return LagWait(.lag(.link)) }
       return LagWait(queue == .packetLoss ? .lag(.retransmission) : .queue(queue))
