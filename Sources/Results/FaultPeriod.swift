@@ -36,7 +36,7 @@ package struct PeriodResult: Sendable {
     .kindDowntimeStage, .slowRequestWait, .failedBy,
     .errors, .queueWait, .addedDelay, .walFsync, .elections, .leaderChanges, .stepDowns, .preVotes,
     .candidacies, .leaderless, .outOfContact, .retransmissionWait, .disconnected,
-    .keepAliveTimeouts, .leasesLostBy, .apiRootCauses, .clusterDown,
+    .keepAliveTimeouts, .leasesLostBy, .leasesGivenUpBy, .apiRootCauses, .clusterDown,
   ]
 
   package var period: FaultPeriod = FaultPeriod()

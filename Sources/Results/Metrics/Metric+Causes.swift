@@ -6,7 +6,8 @@ extension Metric {
     .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
     .podOutageStart, .callWait, .failedBy, .firstFailure, .rangeTime, .remoteReadTrip,
     .outOfContact,
-    .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .addedDelay,
+    .retransmissionWait, .disconnected, .disarmedWhileFull, .leasesLostBy, .leasesGivenUpBy,
+    .addedDelay,
     .lagBy, .lagWait, .longestLagWait, .kindDowntime, .kindDowntimeStage, .slowRequestWait,
     .lagWithOutage,
     .lagBeyondOutage,
@@ -118,7 +119,7 @@ extension Metric {
     meaning: "Time that a member needed to read and encode the keys of a range, including its wait "
       + "behind other ranges.")
   public static let remoteReadTrip: Metric = Metric(
-    .distribution, "client.remoteReadTrip", "trip of a remote serializable read", .duration, .lower,
+    .distribution, "client.remoteReadTrip", "trip of a remote read", .duration, .lower,
     [.cluster, .region, .load], needs: [.load],
     meaning: "Usual round trip of each serializable read that a member in another region served.")
   public static let outOfContact: Metric = Metric(
@@ -140,11 +141,15 @@ extension Metric {
     .scalar, "store.disarmedWhileFull", "alarms disarmed too early", .count, .lower, [.cluster],
     meaning: "Number of steps that disarmed an alarm while a database was above 90% of its quota.")
   public static let leasesLostBy: Metric = Metric(
-    .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower,
-    [.region, .kind, .operation], needs: [.load],
+    .scalar, "client.lease.lostBy", "lost leases by cause", .count, .lower, [.region, .kind],
+    needs: [.load],
     meaning: "Number of lost leases, by what held up their renewal for longest. `kind` is one of "
-      + RenewalObstacle.allCases.map(\.rawValue).joined(separator: ", ")
-      + ". `operation` is firstKeepAlive if the holder gave up a new lease, whatever its TTL.")
+      + RenewalObstacle.allCases.map(\.rawValue).joined(separator: ", ") + ".")
+  public static let leasesGivenUpBy: Metric = Metric(
+    .scalar, "client.lease.givenUpBy", "leases given up by cause", .count, .lower,
+    [.region, .kind],
+    needs: [.load],
+    meaning: "The part of client.lease.lostBy whose first keepalive got no answer within 5 s.")
   public static let addedDelay: Metric = Metric(
     .distribution, "network.addedDelay", "delay added by a fault", .duration, .lower,
     [.kind, .from, .to],

@@ -170,7 +170,7 @@ public struct Observers: Sendable {
     case .count(let metric, let labels, let amount):
       records.count(metric, labels, amount)
       if let period = clients.periods.latest,
-        metric == .keepAliveTimeouts || metric == .leasesLostBy
+        metric == .keepAliveTimeouts || metric == .leasesLostBy || metric == .leasesGivenUpBy
       {
         records[period: period].count(metric, labels, amount)
       }

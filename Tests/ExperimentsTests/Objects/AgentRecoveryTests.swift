@@ -66,7 +66,8 @@ final class AgentRecoveryTests: XCTestCase {
         """
       let lag = try simulate(yaml: text).histogram(.syncLag)
       XCTAssertEqual(lag.count, 1, member)
-      XCTAssertLessThan(lag.max, 8_000_000_000, member)
+      // The commit times out after 7 s, and the mirror repeats it a second later.
+      XCTAssertLessThan(lag.max, 8_100_000_000, member)
     }
   }
 

@@ -69,12 +69,16 @@ extension Outcome {
   /// Returns the leases of `figure` by what has held up their renewal. Results before 0.8 have
   /// recorded none.
   func lostLeases(_ figure: ScoreFigure) -> Breakdown? {
-    let records = runs[figure.worstRun].wholeRunRecords(.leasesLostBy)
-    let parts = records.compactMap { record -> Breakdown.Part? in
-      guard let obstacle = record.labels[.kind].flatMap(RenewalObstacle.init) else { return nil }
-      let isNew = record.labels[.operation] != nil
-      let text = obstacle.text(in: self) + (isNew ? " (a new lease is given up after 5 s)" : "")
-      return Breakdown.Part(text, .renewal(obstacle), text, isNew ? nil : .leaseTTL, record.scalar)
+    let run = runs[figure.worstRun]
+    let parts = run.wholeRunRecords(.leasesLostBy).flatMap { record -> [Breakdown.Part] in
+      guard let obstacle = record.labels[.kind].flatMap(RenewalObstacle.init) else { return [] }
+      let givenUp = run.number(.leasesGivenUpBy, record.labels) ?? 0
+      let text = obstacle.text(in: self)
+      let ofNewLease = "\(text) (a new lease is given up after 5 s)"
+      return [
+        .init(text, .renewal(obstacle), text, .leaseTTL, record.scalar &- givenUp),
+        .init(ofNewLease, .renewal(obstacle), ofNewLease, nil, givenUp),
+      ]
     }
     return Breakdown(.leasesLost, "lost leases", unit: .count, parts)
   }

@@ -285,11 +285,11 @@ struct LeaseClients: ClientKind {
   /// Counts the holder's lease as lost. The next round of its loop asks for a new one.
   private mutating func loseLease(of holder: Int, _ context: inout ClientContext) {
     context.count(.leasesLost, of: holders[holder].load, by: 1)
-    var labels = context.engine.plan.labels(
+    let labels = context.engine.plan.labels(
       region: context.loads[holders[holder].load].plan.region,
       kind: holders[holder].causeOfLoss(at: context.now).rawValue)
-    if holders[holder].isLeaseNew { labels = labels.adding(.operation, "firstKeepAlive") }
     context.engine.emit(.count(.leasesLostBy, labels, 1))
+    if holders[holder].isLeaseNew { context.engine.emit(.count(.leasesGivenUpBy, labels, 1)) }
     context.engine.trace(.leaseLost(in: context.loads[holders[holder].load].cluster))
     holders[holder].stage = .idle
     holders[holder].generation += 1
