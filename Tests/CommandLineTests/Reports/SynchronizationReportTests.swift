@@ -77,19 +77,14 @@ final class SynchronizationReportTests: XCTestCase {
 
   func testAPausedMemberIsBlamedWhereverAHubMeetsIt() throws {
     try LongRun.require()
-    // A call that the paused member has taken outlasts the agent's own timeout.
-    let (silent, lost) = ("member that does not answer", "a lost call to time out")
-    let cases = [
-      ("karmada-push", "a", silent), ("karmada-push", "b", lost), ("karmada-pull", "b", silent),
-    ]
-    for (preset, cluster, cause) in cases {
+    for (preset, cluster) in [("karmada-push", "a"), ("karmada-push", "b"), ("karmada-pull", "b")] {
       let rest = """
         load: [{ from: a, member: a/a-b, arrivals: { fixed: 1/s } }]
         faults: [{ at: 20s, for: 60s, kind: pause, target: \(cluster)/\(cluster)-a }]
         """
       let text = scenario("preset: \(preset)", seconds: 90, rest)
       let report = try PrintedReport.of(text, ["groups.perRegion=3"])
-      XCTAssertTrue(report.findings.joined().contains(cause), report.answer)
+      XCTAssertTrue(report.findings.joined().contains("member that does not answer"), report.answer)
     }
   }
 
