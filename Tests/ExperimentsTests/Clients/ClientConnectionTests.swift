@@ -75,6 +75,39 @@ final class ClientConnectionTests: XCTestCase {
     }
   }
 
+  func testAPausedMemberCannotTimeOutTheWritesThatItHasAccepted() throws {
+    /// Counts the writes that the client gives up, of three that have lost their quorum at `time`.
+    func countGivenUp(at time: Int, faults: [String]) throws -> Int64 {
+      let period = "[\(time)050ms, \(time)600ms]"
+      let outcome = try ClientScenario(
+        seconds: time + 14, loads: ["member: dc-a, timeout: 12s, during: \(period), \(Self.puts)"],
+        faults: faults + ["dc-b", "dc-c"].map { "at: \(time)s, kind: pause, target: \($0)" }
+      ).run()
+      XCTAssertEqual(outcome.sum(.operationsFailed), 3)
+      return outcome.sum(.errors, [.kind: "context deadline exceeded"])
+    }
+    // etcd's own timeout is 7 s. It expires late if the member resumes before the client's does.
+    XCTAssertEqual(try countGivenUp(at: 2, faults: []), 0)
+    XCTAssertEqual(try countGivenUp(at: 2, faults: ["at: 3s, kind: pause, target: dc-a"]), 3)
+    XCTAssertEqual(
+      try countGivenUp(at: 2, faults: ["at: 3s, for: 8s, kind: pause, target: dc-a"]), 0)
+  }
+
+  func testAMemberThatCrashesWhilePausedTimesOutWritesAfterItsRestart() throws {
+    let outcome = try ClientScenario(
+      seconds: 36,
+      loads: ["[1s, 2s]", "[22050ms, 22600ms]"].map {
+        "member: dc-a, timeout: 12s, during: \($0), \(Self.puts)"
+      },
+      faults: [
+        "at: 3s, for: 8s, kind: pause, target: dc-a", "at: 10s, for: 2s, kind: crash, target: dc-a",
+        "at: 22s, kind: pause, target: dc-b", "at: 22s, kind: pause, target: dc-c",
+      ]
+    ).run()
+    XCTAssertEqual(outcome.sum(.operationsFailed), 3)
+    XCTAssertEqual(outcome.sum(.errors, [.kind: "context deadline exceeded"]), 0)
+  }
+
   func testASlowWatcherKeepsWhatItHasBufferedThroughCompactionsAndACrash() throws {
     let outcome = try ClientScenario(
       seconds: 14, cluster: "compactEvery: 500ms",

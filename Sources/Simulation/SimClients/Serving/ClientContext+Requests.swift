@@ -11,6 +11,8 @@ import FedsimSimKernel
 public struct RequestServer: Sendable {
   var deadlines: DeadlineQueue<OperationID> = DeadlineQueue()
   var hasDeadlineEvent: Bool = false
+  /// Whether that event waits until the paused member resumes.
+  var isDeadlineEventHeld: Bool = false
   /// The time by which every client has acknowledged that the member stops gracefully.
   var goAwayAcknowledged: SimTime = .zero
   /// The reads that wait until the member has the version that their session has seen.

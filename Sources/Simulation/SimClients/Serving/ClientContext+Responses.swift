@@ -146,6 +146,8 @@ extension ClientContext {
   /// Relays the response of another cluster to the client, if the forwarding member is still up.
   public mutating func relayResponse(_ id: OperationID, isFailure: Bool) {
     guard let forwarder = operations[id].forwarder, engine.members[forwarder].isUp else { return }
+    let event = RequestEvent.forwardedResponseArrived(id, isFailure: isFailure)
+    if engine.deferIfPaused(forwarder, event) { return }
     let payload = operations[id].kind.isRead ? Int(operations[id].value.sizeInBytes) : 0
     let bytes = isFailure ? Engine.frameBytes : Engine.etcdRequestBytes + payload
     sendToClient(id, from: forwarder, bytes: bytes, isFailure: isFailure)
@@ -173,8 +175,14 @@ extension ClientContext {
       RequestEvent.serverDeadline(member), at: max(deadline, now), .timer, actor: ActorID(member))
   }
 
-  /// Fails the requests at `member` whose request timeout has expired.
+  /// Fails the requests at `member` whose request timeout has expired. The timers of a paused member
+  /// fire when it resumes.
   public mutating func expireRequests(at member: MemberIndex) {
+    if engine.deferIfPaused(member, RequestEvent.serverDeadline(member)) {
+      servers[member].isDeadlineEventHeld = true
+      return
+    }
+    servers[member].isDeadlineEventHeld = false
     servers[member].hasDeadlineEvent = false
     while let id = popAnsweredOrExpiredRequest(at: member) {
       // The entry can be that of an earlier attempt at the same member.
@@ -216,6 +224,10 @@ extension ClientContext {
 
   /// Drops the requests and unsent responses of `member`, which has crashed.
   public mutating func dropRequests(at member: MemberIndex, resetsConnections: Bool) {
+    // The events that a paused member has held back are lost with its process.
+    if servers[member].isDeadlineEventHeld {
+      (servers[member].hasDeadlineEvent, servers[member].isDeadlineEventHeld) = (false, false)
+    }
     heldWrites = heldWrites.filter { $0.value.operation.member != member }
     for id in servers[member].deadlines.removeAll() where operations.member(serving: id) == member {
       if operations[id].unsentBytes > 0 {
