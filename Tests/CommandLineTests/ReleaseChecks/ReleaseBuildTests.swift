@@ -4,13 +4,14 @@ import XCTest
 
 /// Checks the README's claims with the release build that users run.
 final class ReleaseBuildTests: XCTestCase {
-  /// Counts of instructions repeat, unlike times. The difference between two lengths of a run
-  /// leaves out its setup and its report.
+  /// Counts of instructions repeat, unlike times, if the seed of Swift's hashing is fixed. The
+  /// difference between two lengths of a run leaves out its setup and its report.
   func testAnEventTakesABoundedNumberOfInstructions() throws {
     let (programs, _) = try (Programs.release(), ExternalTool("valgrind"))
     func counts(_ scenario: String, seconds: Int) throws -> (instructions: Int, events: Int) {
       let output = try programs.run(
-        "valgrind --tool=cachegrind --cache-sim=no --cachegrind-out-file=/dev/null fedsim run "
+        "env SWIFT_DETERMINISTIC_HASHING=1 "
+          + "valgrind --tool=cachegrind --cache-sim=no --cachegrind-out-file=/dev/null fedsim run "
           + "scenarios/\(scenario).json --set duration=\(seconds)s --set warmup=1s --format json"
       ).output.replacing(",", with: "")
       let instructions = try XCTUnwrap(output.firstMatch(of: /I +refs: +(\d+)/)).output.1
