@@ -25,7 +25,7 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case catchUp
   /// The member's backend is blocked, for example by defragmentation.
   case backendBlocked
-  /// A request was lost in a fault or with the old leader, and its client awaits the timeout.
+  /// A fault or an election has lost or delayed a request, and no later one has been sent yet.
   case lostRequest
   /// Lookups of Consul or Nomad go to a lost server, or wait for their connection to recover.
   case deadServer
@@ -59,6 +59,13 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case gracefulStop
   /// The leader is handing its role over to another member, and drops proposals meanwhile.
   case handover
+  /// All clients of a closed loop wait for lost requests, until their own timeout or etcd's ends.
+  case lostUntilClientTimeout, lostUntilServerTimeout
+
+  /// Whether the stage ends at the same time however short the election before it is.
+  package var hasFixedEnd: Bool {
+    [.clientTimeout, .pinnedMember, .lostUntilClientTimeout, .lostUntilServerTimeout].contains(self)
+  }
 }
 
 /// The requests that have a downtime of their own. These are the `operation` labels of

@@ -188,6 +188,9 @@ struct ClientMetrics: Sendable {
       }
     } else {
       updateOutages(of: load, operation.kind) { $0.recordFailure(id, operation, at: now) }
+      if case .closed = plan.loads[load].arrivals, let stage = operation.failure?.timedOutStage {
+        updateOutages(of: load, operation.kind) { $0.recordTimeout(of: load, ending: stage) }
+      }
     }
     guard operation.isMeasured else { return }
     let part = countOutcome(id, operation, latency: latency, succeeded: succeeded)

@@ -76,6 +76,11 @@ struct OutageMeter: Sendable {
     stages.recordFailure(ofRequestSentAt: operation.times.sent, now: now)
   }
 
+  /// Records that a request of the closed loop `load` has timed out, which ends `stage`.
+  mutating func recordTimeout(of load: LoadIndex, ending stage: DowntimeStage) {
+    if newest?.load == load { stages.recordTimeout(ending: stage) }
+  }
+
   /// Attributes the current gap to `wait` from `now` on.
   mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime, _ periods: PeriodLog) {
     guard let gapStart, now < activeUntil else { return }

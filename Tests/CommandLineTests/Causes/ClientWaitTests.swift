@@ -69,6 +69,38 @@ final class ClientWaitTests: XCTestCase {
     }
   }
 
+  func testAWaitWithAFixedEndIsNotBlamedOnTheElectionBeforeIt() throws {
+    let rows: [(load: String, key: String, change: String)] = [
+      ("clients: 2, timeout: 5s", "load.timeout", "4s"),
+      ("clients: 2", "groups.requestTimeout", "4s"),
+    ]
+    for (load, key, change) in rows {
+      let text =
+        Self.threeRegions + """
+          load: { from: us-west-2, operation: put, \(load) }
+          faults: [{ at: 20s, for: 30s, kind: regionLoss, region: us-east-1 }]
+          """
+      var named: Set<String> = []
+      // With some seeds, the new leader commits a write that was in flight, which frees its client.
+      for seed in UInt64(1)...2 {
+        let waits = try XCTUnwrap(PrintedReport.of(text, seed: seed).cause(of: "apiDowntime"))
+        let shorter = try PrintedReport.of(text, ["\(key)=\(change)"], seed: seed)
+        let helps = try XCTUnwrap(shorter.cause(of: "apiDowntime")).total < waits.total / 10 * 9
+        let settings = waits.parts.compactMap(\.setting)
+        XCTAssertEqual(settings, [helps ? key : "groups.electionTimeout"], "seed \(seed)")
+        named.formUnion(settings)
+      }
+      XCTAssertEqual(named, [key, "groups.electionTimeout"])
+    }
+    let pinned = try printedVerdict(
+      Self.threeRegions + """
+        load: { from: us-west-2, member: us-east-1a, arrivals: { poisson: 20/s } }
+        faults: [{ at: 20s, for: 10s, kind: crash, target: leader }]
+        """)
+    XCTAssertTrue(pinned.contains("the followers' wait for the election timeout"), pinned)
+    XCTAssertFalse(pinned.contains("groups.electionTimeout"), pinned)
+  }
+
   func testASerializableReadThatLeavesItsRegionWaitsForTheRoundTrip() throws {
     func text(fault: String) -> String {
       Self.threeRegions + """

@@ -119,13 +119,13 @@ extension MeasuredCauses {
     let stages = DowntimeStage.allCases.sorted {
       WaitKind.stage($0).order < WaitKind.stage($1).order
     }
-    let hasTimeout = records.contains { $0.labels[.kind] == DowntimeStage.clientTimeout.rawValue }
+    let present = records.compactMap { $0.labels[.kind].flatMap(DowntimeStage.init) }
+    let hasFixedEnd = present.contains(where: \.hasFixedEnd)
     return stages.flatMap { stage -> [StagePart] in
       let own = records.filter { $0.labels[.kind] == stage.rawValue }
       guard !own.isEmpty else { return [] }
       var cause = causes.cause(of: stage, own)
-      // The clients' timeout runs during an election, so a shorter election would gain nothing.
-      if stage == .detection, hasTimeout { cause = cause.withoutSetting }
+      if stage == .detection, hasFixedEnd { cause = cause.withoutSetting }
       let waits = (stage == .slowRequests && cause == .unexplained ? slowRequests : []).map {
         let regions = [$0.labels[.from], $0.labels[.to]].compactMap(\.self).distinct
         return (WaitKind($0.labels[.kind], among: WaitKind.ofRequests), regions, $0.scalar)

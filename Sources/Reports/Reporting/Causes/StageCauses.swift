@@ -21,7 +21,7 @@ struct StageCauses {
     // A request that a lost leadership has dropped or delayed is an effect of the elections.
     let followsElections: [DowntimeStage] = [
       .detection, .election, .oldLog, .spuriousElection, .unknownLeader, .lostRequest, .catchUp,
-      .slowRequests,
+      .slowRequests, .lostUntilClientTimeout, .lostUntilServerTimeout,
     ]
     if followsElections.contains(stage), let elections = outcome.repeatedElections(in: scope) {
       return elections
@@ -134,10 +134,11 @@ struct StageCauses {
         .clientMembers)
     case .unreachable: .unreachableQuorum
     case .lostRequest:
-      // Unless they wait for each response, clients send their next request whatever the timeout.
+      RootCause(.stage(stage), agents: "clients", "wait for lost or delayed requests", nil)
+    case .lostUntilClientTimeout, .lostUntilServerTimeout:
       RootCause(
-        .stage(stage), agents: "clients", "wait for requests that were lost",
-        outcome.hasClosedLoop ? timeout : nil)
+        .stage(stage), agents: "clients", "wait until their lost requests time out",
+        stage == .lostUntilClientTimeout ? .clientTimeout : .requestTimeout)
     case .deadServer:
       RootCause(
         .stage(stage), agents: "lookups", "wait for a lost server or a stalled connection", nil)

@@ -64,13 +64,6 @@ extension Outcome {
   /// Returns how a report shows the member called `name`, which includes its real zone.
   func label(ofMember name: String) -> String { settings[.memberLabel, of: name] ?? name }
 
-  /// Whether the clients of some load wait for each response before they send the next request.
-  var hasClosedLoop: Bool {
-    RequestKind.allCases.flatMap { wholeRunRecords($0.metric) }.contains {
-      settings[.closedLoopClients, of: $0.labels[.load] ?? ""] != nil
-    }
-  }
-
   /// Returns whether the time that `metric` measures had not ended with some run.
   func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
     guard runs.allSatisfy(\.cutShort.isEmpty) else {

@@ -28,6 +28,7 @@ extension Plan {
     recordSetting(
       .clientTimeout,
       loads.flatMap { $0.timeout.map { [$0] } ?? groups.map(\.defaultClientTimeout) })
+    recordSetting(.requestTimeout, groups.map(\.requestTimeout))
     recordSetting(.keepAlive, loads.compactMap(\.keepAlive))
     recordSetting(
       .leaseTTL, loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)

@@ -249,3 +249,15 @@ extension ClientContext {
     return !engine.members[member].node.isLearner && engine.reaches(member, from: leader)
   }
 }
+
+extension RequestFailure {
+  /// The stage in which a closed loop awaits this error for a lost request; nil for no timeout.
+  var timedOutStage: DowntimeStage? {
+    switch self {
+    case .deadline: .lostUntilClientTimeout
+    case .timedOut, .timedOutAfterLeaderFailure, .timedOutAfterConnectionLoss:
+      .lostUntilServerTimeout
+    default: nil
+    }
+  }
+}

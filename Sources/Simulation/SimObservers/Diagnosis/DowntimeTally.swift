@@ -23,6 +23,8 @@ struct DowntimeTally: Sendable {
   private var current: (wait: Wait, since: SimTime)?
   /// The latest finished stage of the current gap, other than a pause.
   private var latestObstacle: (stage: DowntimeStage, delay: RequestWait?, end: SimTime)?
+  /// Whether a request of a closed loop has timed out in the current gap.
+  private var hasTimedOut: Bool = false
   /// What held up the end of the latest outage; nil before the first.
   private(set) var finalStage: DowntimeStage?
 
@@ -59,6 +61,17 @@ struct DowntimeTally: Sendable {
     current = (cause, now)
   }
 
+  /// Records that a timeout has freed a client of a closed loop. If it is the first of the gap, the
+  /// wait for lost requests has lasted until that timeout, and becomes `stage`.
+  mutating func recordTimeout(ending stage: DowntimeStage) {
+    guard current != nil, !hasTimedOut else { return }
+    hasTimedOut = true
+    for index in open.indices where open[index].wait.stage == .lostRequest {
+      open[index].wait.stage = stage
+    }
+    if current?.wait.stage == .lostRequest { current?.wait.stage = stage }
+  }
+
   /// Returns the time of the current gap in which something other than latency held up requests.
   func obstructedTime(until now: SimTime) -> SimDuration {
     let all = open + (current.map { [($0.wait, now - $0.since)] } ?? [])
@@ -77,7 +90,10 @@ struct DowntimeTally: Sendable {
       Self.add(time, to: wait, in: &total)
     }
     // Clients pass through these stages with each request, whatever else they wait for.
-    let isBrief = [.clientPause, .slowRequests, .lostRequest, .clientTimeout].contains(last.stage)
+    let isBrief = [
+      .clientPause, .slowRequests, .lostRequest, .clientTimeout, .lostUntilClientTimeout,
+      .lostUntilServerTimeout,
+    ].contains(last.stage)
     var stages = TimeByCause<DowntimeStage>()
     for (wait, time) in open { stages.add(time, to: wait.stage) }
     finalStage = isBrief ? stages.largest : last.stage
@@ -87,7 +103,7 @@ struct DowntimeTally: Sendable {
   /// Ends the current gap without counting it.
   mutating func discard() {
     guard current != nil else { return }
-    (open, current, latestObstacle) = ([], nil, nil)
+    (open, current, latestObstacle, hasTimedOut) = ([], nil, nil, false)
   }
 
   private static func add(_ time: SimDuration, to wait: Wait, in durations: inout Durations) {
