@@ -75,7 +75,7 @@ extension Plan {
     if strategy.hasHub, !moves, !faults.isEmpty {
       notes +=
         "; failover is off because "
-        + (health.preset == .none ? "the hub checks no health" : "evictAfter is not set")
+        + (health.preset == .none ? "the hub checks no health" : "evictAfter is \"never\"")
     }
     if strategy.hasHub, federation.services.contains(where: \.isExported),
       !federation.relaysServices
