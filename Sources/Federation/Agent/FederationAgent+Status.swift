@@ -154,6 +154,11 @@ extension FederationAgent {
       ? hub?.pipeline.scheduler.choice(for: object, current: [], catalogue) ?? [] : chosen
   }
 
+  /// Returns when this hub's eviction queue has reached `object`; nil unless it is being evicted.
+  package func evictionStart(of object: KeyID) -> SimTime? {
+    hub?.pipeline.scheduler.evictionStart(of: object)
+  }
+
   /// Returns the member clusters of a hub's `object`, in the order in which waves reach them.
   public func rolloutOrder(of object: KeyID) -> [ClusterID] {
     hub?.pipeline.scheduler.targets[object] ?? []

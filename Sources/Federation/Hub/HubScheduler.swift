@@ -123,12 +123,20 @@ struct HubScheduler: Sendable {
     }
   }
 
-  /// Returns the time at which the eviction queue reaches `object`; nil unless it is waiting there.
-  private func evictionStart(of object: KeyID, after now: SimTime) -> SimTime? {
-    guard let end = evictionDeadlines[object], let span = settings.rules.evictionLasts,
-      now < end - span, targets[object].contains(where: evicted.contains)
-    else { return nil }
+  /// Returns the time at which the eviction queue reaches `object`; nil unless it is being evicted.
+  func evictionStart(of object: KeyID) -> SimTime? {
+    guard let end = evictionDeadlines[object], let span = settings.rules.evictionLasts else {
+      return nil
+    }
     return end - span
+  }
+
+  /// Returns that time; nil unless `object` is still waiting in the queue.
+  private func evictionStart(of object: KeyID, after now: SimTime) -> SimTime? {
+    guard let start = evictionStart(of: object), now < start,
+      targets[object].contains(where: evicted.contains)
+    else { return nil }
+    return start
   }
 
   /// Chooses the clusters for `object`, and marks its other clusters as leaving.

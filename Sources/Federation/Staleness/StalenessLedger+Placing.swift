@@ -16,8 +16,10 @@ extension StalenessLedger {
 
   /// `replica` is to show `key` from now on; it lacks the newest version until it does. `isThere`:
   /// it shows that already. If that version was delivered before, its lag counts from `now`.
+  /// It also takes over the versions that the replicas which it is `replacing` lack.
   public mutating func place(
-    _ key: KeyID, at replica: ReplicaID, isThere: Bool = false, now: SimTime? = nil
+    _ key: KeyID, at replica: ReplicaID, isThere: Bool = false, now: SimTime? = nil,
+    replacing others: [ReplicaID] = []
   ) {
     guard audiences != nil, !isPlaced(key, at: replica) else { return }
     let place = Int(key.index)
@@ -26,6 +28,9 @@ extension StalenessLedger {
     audiences?[place].append(replica)
     guard !isThere, place < keys.count, let newest = keys[place].newest else { return }
     var entry = keys[place].awaitsPlacement ? keys[place].head : keys[place].tail
+    for missed in others.map({ row(of: key, $0) }) where missed != Self.none {
+      if entries[Int(missed)].sequence < entries[Int(entry)].sequence { entry = missed }
+    }
     if entry == Self.none {
       entry = remember(
         key, newest.identity, newest.revision, at: newest.at, from: newest.source,

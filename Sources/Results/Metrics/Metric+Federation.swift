@@ -4,7 +4,8 @@ extension Metric {
     .syncLag, .endpointChanges, .discoveryLag, .statusLag, .apiCalls, .agentExits, .lagShare,
     .changesMade, .changesDelivered,
     .changesLost, .changesNotCopied, .changesDestroyed, .changesPending,
-    .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
+    .deletionsPending, .failover, .evictedCopies, .aftermath, .doubleRun, .deletion, .backlog,
+    .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
     .federationResyncs,
@@ -96,6 +97,11 @@ extension Metric {
       + "becomes ready (started); other clusters receive the endpoints (published); a lookup "
       + "returns them (found); a call succeeds (reached); the object fails back (returned). The "
       + "kind `mistaken` means that the hub marked a healthy cluster NotReady.")
+  public static let evictedCopies: Metric = Metric(
+    .scalar, "federation.evictedCopies", "copies evicted", .count, .neither, [.cluster],
+    needs: [.federation],
+    meaning: "Number of times that a hub took an object away from a cluster that it had evicted. "
+      + "The object has no replication lag there until the hub assigns it again.")
   public static let aftermath = Metric(
     .distribution, "federation.aftermath", "fault impact", .duration, .lower, [.region, .kind],
     aliases: ["federation.faultImpact"],

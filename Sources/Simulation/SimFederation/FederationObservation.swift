@@ -23,9 +23,10 @@ public struct RegionalFault: Hashable, Sendable {
 /// Something that the federation reports to the observers. Regions are indexes into the plan's.
 public enum FederationObservation: Sendable {
   /// A copy has arrived. For the first `atHub` of its lag, the hub had not written its Work.
+  /// That begins with the time for which the object was `unassigned` to the cluster, if it was.
   case replicated(
     from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink,
-    atHub: SimDuration)
+    atHub: SimDuration, unassigned: UnassignedTime?)
   /// A cluster serves a change, or still lacks it when the run ends. `storedAt` is the revision of
   /// the watch event that brings it there; nil if there is no such event.
   case served(LagSample, dueAt: SimTime, storedAt: Revision?)
@@ -51,4 +52,12 @@ extension Engine {
   func reportViolation(_ invariant: FederationInvariant, at time: SimTime? = nil, _ text: String) {
     emitViolation(of: invariant.name, at: time, text)
   }
+}
+
+/// The time from a change until the event that made a hub move its object to another cluster.
+public struct UnassignedTime: Sendable {
+  package let cause: LagCause
+  package let length: SimDuration
+  /// The time for which the object then waited in the hub's eviction queue.
+  package let queued: SimDuration
 }

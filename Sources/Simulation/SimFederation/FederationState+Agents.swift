@@ -215,12 +215,16 @@ extension FederationState {
       impact.recordDetection(of: peer, by: cluster, engine)
     case .judged(let member, let verdict) where setup.authority != nil:
       checker.recordVerdict(verdict, on: member, engine)
-      if verdict == .good { changes.recordReadmission(of: member) }
+      if verdict == .good {
+        changes.recordReadmission(of: member)
+        replication.recordRescheduling(.reassignment, at: engine.now)
+      }
       guard verdict == .bad else { return }
       traceWorkload(.missed(member), in: setup.center, engine)
       failover.recordDetection(of: member, engine)
     case .evicted(let member):
       checker.recordHubInputChange(at: engine.now)
+      replication.recordRescheduling(.eviction, at: engine.now)
       traceWorkload(.givenUp(member), in: cluster, engine)
       if checker.misjudgedUntil[member] == .distantFuture {
         changes.recordWrongEviction(of: member)

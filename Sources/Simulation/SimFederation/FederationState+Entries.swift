@@ -160,11 +160,12 @@ extension FederationState {
       changes.endDeletion(of: object, engine)
     case .cluster:
       let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
-
+      replication.recordRescheduling(.reassignment, at: engine.now)
       traceOperatorAction(
         isDrained ? .drained(subject) : .uncordoned(subject), change.cluster, engine)
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
+      replication.recordRescheduling(.reassignment, at: engine.now)
       traceOperatorAction(.rearranged, change.cluster, engine)
     case .readiness: checker.recordHubInputChange(at: engine.now)
     case .stamp, .report, .lease, .rolledOut, .foreign: break
@@ -183,6 +184,7 @@ extension FederationState {
     guard change.identity != nil else {
       guard exists else { return }
       checker.checkWorkRemoval(change, of: object, from: member, engine)
+      failover.recordWorkRemoval(from: member, engine)
       return replication.stopExpectingCopy(object, in: member, engine)
     }
     // An object that fits nowhere under a new policy may stay, so only new placements are checked.

@@ -54,15 +54,16 @@ struct FederationMetrics: Sendable {
     _ observation: FederationObservation, _ slowdowns: Slowdowns, _ engine: Engine
   ) {
     switch observation {
-    case .replicated(let from, let to, let duration, let acknowledged, let link, let atHub):
+    case .replicated(
+      let from, let to, let duration, let acknowledged, let link, let atHub, let unassigned):
       let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
       let part = lagByPeriod[from * regionCount + to].record(
         duration, madeAt: acknowledged, downtime: downtime,
         in: engine.disruptions.part(ofRequestFrom: acknowledged), engine.disruptions.periods)
       periodOfLastChange = part.position.period
       let copy = LagAccounts.Copy(
-        link: link, pair: from * regionCount + to, lag: duration, atHub: atHub, part: part,
-        hadOutage: downtime > .zero)
+        link: link, pair: from * regionCount + to, lag: duration, atHub: atHub,
+        unassigned: unassigned, part: part, hadOutage: downtime > .zero)
       let slowdown = slowdowns.isEmpty ? nil : largestSlowdown(of: copy, slowdowns, engine)
       lagAccounts?.record(copy, slowdown: slowdown, at: engine.now)
       for window in 1..<windows.all.count where windows.contain(acknowledged, window) {

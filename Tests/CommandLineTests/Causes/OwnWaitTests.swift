@@ -86,8 +86,50 @@ final class OwnWaitTests: XCTestCase {
     let crash = "for: 60s, kind: crash, group: c, target: c"
     for (preset, evicts) in [("ocm", true), ("karmada-pull", false)] {
       let found = try printedVerdict(federation("preset: \(preset)", rate: "3/s", fault: crash))
-      XCTAssertEqual(found.contains("the lag leaves that time out"), evicts, found)
+      XCTAssertEqual(found.contains("evicts objects from the cluster c,"), evicts, found)
     }
+    // KubeFed's only worker waits for the lost cluster, so the eviction removes nothing in time.
+    let loss = "for: 95s, kind: regionLoss, region: c"
+    let report = try PrintedReport.of(
+      federation("preset: kubefed", rate: "1/s", fault: loss), ["duration=300s"])
+    XCTAssertTrue(report.screen.contains("the outage of the"), report.screen)
+    XCTAssertFalse(report.screen.contains("evicts objects"), report.screen)
+  }
+
+  func testAChangeThatFollowsItsObjectToAnotherClusterWaitsForTheEviction() throws {
+    let text = """
+      duration: 200s
+      regions: [us-east-1, us-west-2, eu-west-1]
+      groups: [{ name: local, perRegion: 3 }]
+      federation:
+        { hub: us-east-1, preset: karmada-pull, placement: { clusters: 1, prefer: [eu-west-1] } }
+      load: { from: us-east-1, operation: put, keys: { count: 2, exist: true },
+        arrivals: { fixed: 5/s } }
+      faults: [{ at: 30s, for: 160s, kind: partition, isolate: eu-west-1 }]
+      """
+    let totals = try ["20s", "60s"].map { wait in
+      let report = try PrintedReport.of(text, ["federation.evictAfter=\(wait)"])
+      let waits = try XCTUnwrap(
+        report.cause(of: "lagAmongOthers") ?? report.cause(of: "lagLongest"), report.screen)
+      let eviction = try XCTUnwrap(waits.parts.first { $0.setting == "federation.evictAfter" })
+      XCTAssertGreaterThan(eviction.amount, waits.total / 10 * 9, report.screen)
+      return Double(waits.total) / 1e9
+    }
+    XCTAssertEqual(totals[1] - totals[0], 40, accuracy: 1)
+    // Karmada evicts three objects every two seconds, so the last of 60 waits for about 40 s.
+    let many = try PrintedReport.of(text, ["federation.evictAfter=0s", "load.keys.count=60"])
+    let waits = try XCTUnwrap(many.cause(of: "lagAmongOthers") ?? many.cause(of: "lagLongest"))
+    let queue = try XCTUnwrap(waits.parts.first { $0.cause.contains("limit on evictions") })
+    XCTAssertEqual(Double(queue.amount) / 1e9, 38, accuracy: 6)
+  }
+
+  func testAClusterThatIsReadmittedHasNoLagWhileItIsCutOff() throws {
+    let cut = "for: 60s, kind: partition, isolate: c"
+    let report = try PrintedReport.of(
+      federation("preset: karmada-pull, evictAfter: 0s", rate: "1/s", fault: cut), ["duration=200s"]
+    )
+    XCTAssertTrue(report.screen.contains("evicts objects from the cluster c"), report.screen)
+    XCTAssertFalse(report.answer.contains(/median replication lag from a to c/), report.answer)
   }
 
   func testAStalledConnectionIsNoOverload() throws {

@@ -16,10 +16,16 @@ extension Outcome {
     return "the leader of \(owner) changes \(limit)\(times)"
   }
 
-  /// A clause on the time that the lag leaves out; nil unless a hub has evicted a cluster.
+  /// A clause on the time that the lag leaves out; nil unless a hub has taken objects away from an
+  /// evicted cluster.
   var evictionBesideLag: String? {
-    guard hasData(.failover, filter: FailoverStage.evicted.filter) else { return nil }
-    return "the hub evicts a cluster and assigns it no changes, so the lag leaves that time out"
+    let names = labelValues(.cluster, of: .evictedCopies)
+    guard let first = names.first else { return nil }
+    let listed =
+      names.count == 1
+      ? noun(ofCluster: first) : "the clusters \(names.map(withoutProvider).listed)"
+    let place = names.count > 3 ? "\(names.count) clusters" : listed
+    return "the hub evicts objects from \(place), and their absence there does not count as lag"
   }
 
   /// A clause on the region and service with the largest share of calls that are served in other

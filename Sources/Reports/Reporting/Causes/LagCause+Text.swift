@@ -61,6 +61,10 @@ extension LagCause {
       named("the wait for an etcd member that does not answer", .requestTimeout)
     case .slowDisk: .slowDisk
     case .notReady: named("the time until the hub finds the cluster Ready again", nil)
+    case .eviction:
+      named("the wait until the hub evicts another cluster and moves the object", .evictAfter)
+    case .evictionQueue: named("the hub's rate limit on evictions", nil)
+    case .reassignment: named("the time before the hub assigns the object to that cluster", nil)
     case .copyRetry: named("an agent's backoff after a failed write", nil)
     case .lostCall: named("the hub waiting for a lost call to time out", nil)
     case .relist: named("agents fetching full lists", .keyCount)

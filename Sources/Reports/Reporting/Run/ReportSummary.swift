@@ -58,7 +58,7 @@ package struct ReportSummary {
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
     let observations = headline.observations.map { clause in
       var line = VerdictLine(clause)
-      line.need = .wanted
+      line.need = clause == headline.eviction ? .required : .wanted
       return line
     }
     // Without a harm, the sentence on what went well stays the first.

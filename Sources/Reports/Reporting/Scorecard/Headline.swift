@@ -44,9 +44,13 @@ struct Headline {
   /// The clauses on a single design that answer common questions, whether or not it has a harm.
   var observations: [String] {
     guard outcomes.count == 1 else { return [] }
-    let eviction = table.harms.first?.isLag == true ? outcomes[0].evictionBesideLag : nil
     return [eviction, outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion]
       .compactMap(\.self)
+  }
+
+  /// The clause without which a single design's lag would mislead, unless another harm leads.
+  var eviction: String? {
+    outcomes.count == 1 && table.harms.first?.isLag != false ? outcomes[0].evictionBesideLag : nil
   }
 
   /// Whether etcd's clients have a downtime, but most of their failed requests lie outside it.

@@ -1,5 +1,6 @@
 import FedsimFederation
 import FedsimKeyValue
+import FedsimPlans
 import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
@@ -93,6 +94,13 @@ public struct FailoverMonitor: Sendable {
     evictionRevision = transport.store(of: hub, engine).revision
     evictedAt[member] = engine.now
     record(.evicted, engine)
+  }
+
+  /// Records that the hub has deleted the Work of an object that still exists from `member`.
+  func recordWorkRemoval(from member: ClusterID, _ engine: Engine) {
+    guard evictedAt[member] != nil else { return }
+    let labels = Labels([.init(.cluster, engine.plan.groups[member].name)])
+    engine.emit(.count(.evictedCopies, labels, 1))
   }
 
   /// Records that the hub has assigned `object`, or more of its pods, to `member`.

@@ -34,6 +34,8 @@ extension LagDiagnosis {
     if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
     let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
     let cause = hubLagCause(transport, engine) ?? usual
+    // Only calls back off, so a Work that has not been written waits for its wave.
+    if cause == .retryBackoff, usual == .rollout { return LagWait(.lag(usual)) }
     if cause == .silentMember { return waitForSilentMember(transport, engine) }
     guard cause == .slowDisk else { return LagWait(.lag(cause)) }
     return LagWait(.queue(.slowDisk), at: slowDiskBehindWorkers(transport, engine))

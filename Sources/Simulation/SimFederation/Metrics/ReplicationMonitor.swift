@@ -8,7 +8,7 @@ import FedsimSimKernel
 
 /// Keeps the staleness ledger up to date, and measures replication lag, relists and convergence.
 public struct ReplicationMonitor: Sendable {
-  private struct Copy: Hashable, Sendable {
+  struct Copy: Hashable, Sendable {
     let object: KeyID
     let cluster: ReplicaID
   }
@@ -35,6 +35,7 @@ public struct ReplicationMonitor: Sendable {
   private var sliceChanges: Int64 = 0
   /// When the hub wrote the Works of each copy that is missing, ascending. Never iterated.
   private var workTimes: [Copy: [SimTime]] = [:]
+  private var moves: MoveLog = MoveLog()
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
@@ -176,12 +177,33 @@ public struct ReplicationMonitor: Sendable {
     }
   }
 
+  /// Records that the hub chooses other clusters for its objects from `now` on.
+  mutating func recordRescheduling(_ cause: LagCause, at now: SimTime) {
+    moves.recordRescheduling(cause, at: now)
+  }
+
+  /// Expects `cluster` to have `object` of `hub`. If it replaces another cluster, the changes that
+  /// this one has missed go on waiting.
+  private mutating func place(
+    _ object: KeyID, in cluster: ClusterID, by hub: FederationAgent, _ engine: Engine
+  ) {
+    let replica = ReplicaID(cluster)
+    guard !ledger.isPlaced(object, at: replica), !ledger.awaitsPlacement(object) else {
+      return ledger.place(object, at: replica, now: engine.now)
+    }
+    let chosen = hub.intendedClusters(of: object, engine.keys.catalogue).map(ReplicaID.init)
+    let replaced = ledger.audience(of: object).filter { !chosen.contains($0) }
+    ledger.place(object, at: replica, now: engine.now, replacing: replaced)
+    moves.recordMove(
+      of: Copy(object: object, cluster: replica), queuedUntil: hub.evictionStart(of: object))
+  }
+
   /// Expects `member` to have `object`, because the hub has created a Work for it.
   mutating func expectCopy(
     _ object: KeyID, in member: ClusterID, _ transport: FederationTransport,
     _ engine: Engine
   ) {
-    ledger.place(object, at: ReplicaID(member), now: engine.now)
+    place(object, in: member, by: transport.agents[setup.center], engine)
     guard ledger.awaitsPlacement(object) else { return }
     let chosen = transport.agents[setup.center].intendedClusters(of: object, engine.keys.catalogue)
     if chosen.reversed().allSatisfy({ ledger.isPlaced(object, at: ReplicaID($0)) }) {
@@ -204,6 +226,7 @@ public struct ReplicationMonitor: Sendable {
       workTimes[copy]?.removeAll { $0 < missing.acknowledgedAt }
     } else {
       workTimes[copy] = nil
+      moves.forget(copy)
     }
   }
 
@@ -222,7 +245,9 @@ public struct ReplicationMonitor: Sendable {
     _ object: KeyID, in cluster: ClusterID, _ engine: Engine
   ) {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
-    workTimes[Copy(object: object, cluster: ReplicaID(cluster))] = nil
+    let copy = Copy(object: object, cluster: ReplicaID(cluster))
+    workTimes[copy] = nil
+    moves.forget(copy)
   }
 
   /// Stops expecting `cluster` to have an object of the hub, unless a Work assigns it there.
@@ -266,10 +291,12 @@ public struct ReplicationMonitor: Sendable {
     let link = FederationLink(
       origin: ClusterID(Int(sample.source.index)), importer: ClusterID(Int(sample.replica.index)))
     let (from, to) = (engine.region(of: link.origin), engine.region(of: link.importer))
+    // A copy that a move has ordered belongs to the period of that move.
     engine.record(
       .replicated(
-        from: from, to: to, lag: sample.lag, acknowledgedAt: sample.acknowledgedAt, link: link,
-        atHub: sample.lag - (time - departure(of: sample, arrivingAt: time))))
+        from: from, to: to, lag: sample.lag, acknowledgedAt: time - sample.lag, link: link,
+        atHub: sample.lag - (time - departure(of: sample, arrivingAt: time)),
+        unassigned: moves.unassignedTime(of: sample, arrivingAt: time)))
     if hasWatchers { engine.record(.served(sample, dueAt: time - sample.lag, storedAt: revision)) }
     guard slices.contains(sample.key) else { return }
     let labels = Labels([.init(.to, engine.plan.regions[to].name)])
@@ -284,7 +311,7 @@ public struct ReplicationMonitor: Sendable {
     guard let hub = setup.authority else { return }
     for object in engine.keys.catalogue.keys(ownedBy: hub) where ledger.isThere(object) {
       for cluster in transport.agents[hub].intendedClusters(of: object, engine.keys.catalogue) {
-        ledger.place(object, at: ReplicaID(cluster), now: engine.now)
+        place(object, in: cluster, by: transport.agents[hub], engine)
       }
     }
   }

@@ -15,6 +15,8 @@ struct LagAccounts: Sendable {
     let lag: SimDuration
     /// The first part of `lag`, in which the hub had not written its Work.
     let atHub: SimDuration
+    /// The first part of `atHub`, in which the object was not meant for this cluster.
+    let unassigned: UnassignedTime?
     let part: RunPart
     /// Whether one of its clusters was down meanwhile.
     let hadOutage: Bool
@@ -73,7 +75,17 @@ struct LagAccounts: Sendable {
   ) {
     let departure = now - copy.lag + copy.atHub
     waits.removeAll()
-    if copy.atHub > .zero { hub.addWaits(from: now - copy.lag, to: departure, to: &waits) }
+    var assigned = now - copy.lag
+    if let unassigned = copy.unassigned {
+      for (cause, length) in [
+        (unassigned.cause, unassigned.length), (.evictionQueue, unassigned.queued),
+      ] {
+        let time = min(length, departure - assigned)
+        waits.add(time, to: LagWait(.lag(cause)))
+        assigned = assigned + time
+      }
+    }
+    if assigned < departure { hub.addWaits(from: assigned, to: departure, to: &waits) }
     if !links.isEmpty, let timeline = links[copy.link] {
       timeline.addWaits(from: departure, to: now, to: &waits)
       // These two hold up only some changes of their link, and those for long.
