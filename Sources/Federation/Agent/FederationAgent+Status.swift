@@ -31,8 +31,15 @@ extension FederationAgent {
 
   /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
-  public var hubBlocker: ProgressBlocker? {
-    let blocker = hub?.blocker
+  public var hubBlocker: ProgressBlocker? { considerCallLimit(hub?.blocker) }
+
+  /// What holds up the Works of a hub. Unlike its calls, these never back off.
+  package var workBlocker: ProgressBlocker? {
+    if case .retryBackoff = hub?.blocker { return considerCallLimit(hub?.pipelineBlocker) }
+    return hubBlocker
+  }
+
+  private func considerCallLimit(_ blocker: ProgressBlocker?) -> ProgressBlocker? {
     // Further workers would only wait for the same tokens.
     if case .workers = blocker, limits.isThrottled { return .callLimit }
     return blocker

@@ -217,7 +217,12 @@ struct HubRole: Sendable {
   var blocker: ProgressBlocker? {
     guard pipeline.isCacheSynced else { return .listing }
     if let pushes, pushes.waitingCount > pipeline.waitingCount { return pushes.blocker }
+    return pipelineBlocker ?? pushes?.blocker
+  }
+
+  /// What holds up the controllers that write Works; nil if nothing does.
+  var pipelineBlocker: ProgressBlocker? {
     if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
-    return pipeline.areWorkersBusy ? .workers : pushes?.blocker
+    return pipeline.areWorkersBusy ? .workers : nil
   }
 }

@@ -28,7 +28,8 @@ extension StalenessLedger {
     audiences?[place].append(replica)
     guard !isThere, place < keys.count, let newest = keys[place].newest else { return }
     var entry = keys[place].awaitsPlacement ? keys[place].head : keys[place].tail
-    for missed in others.map({ row(of: key, $0) }) where missed != Self.none {
+    for missed in others.map({ firstMissingSinceCreation(of: key, at: $0) })
+    where missed != Self.none {
       if entries[Int(missed)].sequence < entries[Int(entry)].sequence { entry = missed }
     }
     if entry == Self.none {
@@ -46,6 +47,18 @@ extension StalenessLedger {
       expect(entry, of: key, at: replica)
       entry = entries[Int(entry)].next
     }
+  }
+
+  /// Returns the oldest version of `key` that `replica` lacks and that no deletion follows.
+  private func firstMissingSinceCreation(of key: KeyID, at replica: ReplicaID) -> Int32 {
+    var first = row(of: key, replica)
+    var entry = first
+    while entry != Self.none {
+      let version = entries[Int(entry)]
+      if version.identity == nil { first = version.next }
+      entry = version.next
+    }
+    return first
   }
 
   /// Returns whether any replica besides its source is expected to show `key`.

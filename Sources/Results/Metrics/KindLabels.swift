@@ -195,11 +195,11 @@ public enum LagCause: String, CaseIterable, Sendable {
   case slowDisk
   /// A hub pushes nothing to a cluster until its health check finds it Ready again.
   case notReady
-  /// The hub assigned the object to its cluster only when it evicted another, or only when a drain,
-  /// a new policy or a readmission let it.
-  case eviction, reassignment
-  /// A hub evicts only so many objects per second.
-  case evictionQueue
+  /// The object moves from a failed cluster. The hub has not marked that NotReady yet, still
+  /// tolerates it, or evicts only so many objects per second.
+  case healthCheck, toleration, evictionQueue
+  /// The hub assigned the object to its cluster only after a drain, a new policy or a readmission.
+  case reassignment
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

@@ -54,10 +54,7 @@ extension Engine {
   }
 }
 
-/// The time from a change until the event that made a hub move its object to another cluster.
+/// The waits of a change before a hub moved its object to another cluster, in their order.
 public struct UnassignedTime: Sendable {
-  package let cause: LagCause
-  package let length: SimDuration
-  /// The time for which the object then waited in the hub's eviction queue.
-  package let queued: SimDuration
+  package let waits: [(cause: LagCause, length: SimDuration)]
 }

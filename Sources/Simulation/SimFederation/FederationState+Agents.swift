@@ -217,14 +217,15 @@ extension FederationState {
       checker.recordVerdict(verdict, on: member, engine)
       if verdict == .good {
         changes.recordReadmission(of: member)
-        replication.recordRescheduling(.reassignment, at: engine.now)
+        replication.moves.recordReassignment(at: engine.now)
       }
       guard verdict == .bad else { return }
       traceWorkload(.missed(member), in: setup.center, engine)
       failover.recordDetection(of: member, engine)
+      replication.moves.recordDetection(of: member, at: engine.now)
     case .evicted(let member):
       checker.recordHubInputChange(at: engine.now)
-      replication.recordRescheduling(.eviction, at: engine.now)
+      replication.moves.recordEviction(of: member, at: engine.now)
       traceWorkload(.givenUp(member), in: cluster, engine)
       if checker.misjudgedUntil[member] == .distantFuture {
         changes.recordWrongEviction(of: member)

@@ -160,12 +160,12 @@ extension FederationState {
       changes.endDeletion(of: object, engine)
     case .cluster:
       let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
-      replication.recordRescheduling(.reassignment, at: engine.now)
+      replication.moves.recordReassignment(at: engine.now)
       traceOperatorAction(
         isDrained ? .drained(subject) : .uncordoned(subject), change.cluster, engine)
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
-      replication.recordRescheduling(.reassignment, at: engine.now)
+      replication.moves.recordReassignment(at: engine.now)
       traceOperatorAction(.rearranged, change.cluster, engine)
     case .readiness: checker.recordHubInputChange(at: engine.now)
     case .stamp, .report, .lease, .rolledOut, .foreign: break

@@ -107,12 +107,14 @@ final class OwnWaitTests: XCTestCase {
         arrivals: { fixed: 5/s } }
       faults: [{ at: 30s, for: 160s, kind: partition, isolate: eu-west-1 }]
       """
-    let totals = try ["20s", "60s"].map { wait in
-      let report = try PrintedReport.of(text, ["federation.evictAfter=\(wait)"])
+    let totals = try [20, 60].map { (wait: Int) in
+      let report = try PrintedReport.of(text, ["federation.evictAfter=\(wait)s"])
       let waits = try XCTUnwrap(
         report.cause(of: "lagAmongOthers") ?? report.cause(of: "lagLongest"), report.screen)
       let eviction = try XCTUnwrap(waits.parts.first { $0.setting == "federation.evictAfter" })
-      XCTAssertGreaterThan(eviction.amount, waits.total / 10 * 9, report.screen)
+      XCTAssertEqual(Double(eviction.amount) / 1e9, Double(wait), accuracy: 0.1)
+      let detection = try XCTUnwrap(waits.parts.first { $0.cause.contains("health check") })
+      XCTAssertGreaterThan(eviction.amount + detection.amount, waits.total / 10 * 9, report.screen)
       return Double(waits.total) / 1e9
     }
     XCTAssertEqual(totals[1] - totals[0], 40, accuracy: 1)
@@ -121,6 +123,23 @@ final class OwnWaitTests: XCTestCase {
     let waits = try XCTUnwrap(many.cause(of: "lagAmongOthers") ?? many.cause(of: "lagLongest"))
     let queue = try XCTUnwrap(waits.parts.first { $0.cause.contains("limit on evictions") })
     XCTAssertEqual(Double(queue.amount) / 1e9, 38, accuracy: 6)
+  }
+
+  func testAnObjectThatIsCreatedAgainInheritsNoEarlierChanges() throws {
+    let report = try PrintedReport.of(
+      """
+      duration: 220s
+      regions: [us-east-1, us-west-2, eu-west-1]
+      groups: [{ name: local, perRegion: 3 }]
+      federation: { hub: us-east-1, preset: karmada-pull, evictAfter: 10s,
+        placement: { clusters: 1, prefer: [eu-west-1] } }
+      load:
+        - { from: us-east-1, operation: put, keys: { count: 10 }, arrivals: { poisson: 0.3/s } }
+        - { from: us-east-1, operation: delete, keys: { count: 10 }, arrivals: { poisson: 0.3/s } }
+      faults: [{ at: 30s, kind: partition, isolate: eu-west-1 }]
+      """)
+    // The health check takes up to 50 s, and the toleration and the eviction queue 10 s each.
+    XCTAssertLessThan(try XCTUnwrap(report.cause(of: "lagAmongOthers")).total, 70_000_000_000)
   }
 
   func testAClusterThatIsReadmittedHasNoLagWhileItIsCutOff() throws {

@@ -31,16 +31,14 @@ extension LagCause {
     case .copyWriteLimit:
       named(
         "the rate limit on the copies that an agent writes",
-        outcome.settings[.agentWrites] == nil
-          ? .hubWrites : .agentWrites)
+        outcome.settings[.agentWrites] == nil ? .hubWrites : .agentWrites)
     case .exportLimit: named("the rate limit on the calls that export changes", .exports)
     case .copyWorkers: named("an agent that waits for each write before it begins the next", nil)
     case .claims:
       named("the round trip to the hub that an agent makes before it writes a copy", .rtt)
     case .agentRestart:
       named(
-        "the restart of an agent that exited when it lost its Lease at the hub",
-        .electAtHub)
+        "the restart of an agent that exited when it lost its Lease at the hub", .electAtHub)
     case .debounce: named("the importer waiting for a pause in the changes", nil)
     case .workers: named("the hub's worker pool", .hubWorkers)
     case .batchLimit: named("agents committing one batch of copies at a time", .batchLimit)
@@ -61,8 +59,8 @@ extension LagCause {
       named("the wait for an etcd member that does not answer", .requestTimeout)
     case .slowDisk: .slowDisk
     case .notReady: named("the time until the hub finds the cluster Ready again", nil)
-    case .eviction:
-      named("the wait until the hub evicts another cluster and moves the object", .evictAfter)
+    case .healthCheck: named("the hub's health check of the object's old cluster", nil)
+    case .toleration: named("the hub's toleration of the object's old cluster", .evictAfter)
     case .evictionQueue: named("the hub's rate limit on evictions", nil)
     case .reassignment: named("the time before the hub assigns the object to that cluster", nil)
     case .copyRetry: named("an agent's backoff after a failed write", nil)
@@ -83,9 +81,7 @@ extension LagCause {
         "a mirror that has exited",
         outcome.settings[.restartAfter] == nil ? nil : .restartAfter)
     case .writeRoundTrips:
-      named(
-        "a mirror beside its source, which copies one revision per round trip",
-        .mirrorBeside)
+      named("a mirror beside its source, which copies one revision per round trip", .mirrorBeside)
     case .retransmission:
       named(
         "the retransmission of lost packets",

@@ -39,7 +39,7 @@ extension WaitKind {
     case .stage(.election), .stage(.unreachable), .stage(.memberCutOff), .stage(.pinnedMember): 1
     case .stage(.clientPause), .stage(.slowRequests), .lag(.transit): 5
     case .stage(.catchUp), .stage(.lostRequest), .lag(.relist), .lag(.listInterval): 4
-    case .stage(.lostUntilClientTimeout), .stage(.lostUntilServerTimeout): 4
+    case .stage(.lostUntilClientTimeout), .stage(.lostUntilServerTimeout), .lag(.evictionQueue): 4
     case .lag(.lostCall), .lag(.retryBackoff), .lag(.reconnectBackoff), .lag(.agentRestart): 3
     case .lag(let cause): cause.limitsThroughput ? 4 : 2
     case .stage(.reconnecting): 2

@@ -175,8 +175,8 @@ extension ClientContext {
       RequestEvent.serverDeadline(member), at: max(deadline, now), .timer, actor: ActorID(member))
   }
 
-  /// Fails the requests at `member` whose request timeout has expired. The timers of a paused member
-  /// fire when it resumes.
+  /// Fails the requests at `member` whose request timeout has expired. The timers of a paused
+  /// member fire when it resumes.
   public mutating func expireRequests(at member: MemberIndex) {
     if engine.deferIfPaused(member, RequestEvent.serverDeadline(member)) {
       servers[member].isDeadlineEventHeld = true

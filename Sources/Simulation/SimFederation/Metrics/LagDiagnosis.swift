@@ -187,10 +187,16 @@ struct LagDiagnosis: Sendable {
     !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
   }
 
-  /// Returns what delays the hub's controllers; nil if nothing does.
-  func hubLagCause(_ transport: FederationTransport, _ engine: Engine) -> LagCause? {
+  /// Returns what delays the hub's controllers, or with `ofWorks` only those that write Works; nil
+  /// if nothing does.
+  func hubLagCause(_ transport: FederationTransport, _ engine: Engine, ofWorks: Bool = false)
+    -> LagCause?
+  {
     if isSilent(setup.center, transport, engine) { return .silentMember }
-    return switch transport.agents[setup.center].hubBlocker {
+    let blocker =
+      ofWorks
+      ? transport.agents[setup.center].workBlocker : transport.agents[setup.center].hubBlocker
+    return switch blocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
     case .workers: causeOfBusyWorkers(transport, engine)

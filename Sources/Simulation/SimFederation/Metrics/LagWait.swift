@@ -33,9 +33,7 @@ extension LagDiagnosis {
     if isSilent(hub, transport, engine) { return LagWait(.lag(.silentMember)) }
     if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
     let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
-    let cause = hubLagCause(transport, engine) ?? usual
-    // Only calls back off, so a Work that has not been written waits for its wave.
-    if cause == .retryBackoff, usual == .rollout { return LagWait(.lag(usual)) }
+    let cause = hubLagCause(transport, engine, ofWorks: true) ?? usual
     if cause == .silentMember { return waitForSilentMember(transport, engine) }
     guard cause == .slowDisk else { return LagWait(.lag(cause)) }
     return LagWait(.queue(.slowDisk), at: slowDiskBehindWorkers(transport, engine))

@@ -4,27 +4,29 @@ import FedsimSimKernel
 
 /// Remembers why and when a hub has assigned an object to another cluster, until it arrives.
 struct MoveLog: Sendable {
-  private struct Move: Sendable {
-    let cause: LagCause
-    /// The time of the event that made the hub choose other clusters.
-    let decidedAt: SimTime
-    /// The time at which the object left the eviction queue; nil if it has not been in it.
-    var dequeuedAt: SimTime?
-  }
+  /// The waits that precede a move, each with its end.
+  private typealias Stages = [(cause: LagCause, end: SimTime)]
 
-  private var latest: Move?
+  /// The stages of the latest event that made the hub choose other clusters.
+  private var latest: Stages = []
+  /// When the hub last marked each cluster NotReady. Never iterated.
+  private var detections: [ClusterID: SimTime] = [:]
   /// Never iterated.
-  private var moves: [ReplicationMonitor.Copy: Move] = [:]
+  private var moves: [ReplicationMonitor.Copy: Stages] = [:]
 
-  /// Records that the hub chooses other clusters for its objects from `now` on.
-  mutating func recordRescheduling(_ cause: LagCause, at now: SimTime) {
-    latest = Move(cause: cause, decidedAt: now)
+  mutating func recordDetection(of member: ClusterID, at now: SimTime) { detections[member] = now }
+
+  mutating func recordEviction(of member: ClusterID, at now: SimTime) {
+    latest = [(.healthCheck, detections[member] ?? now), (.toleration, now)]
   }
 
-  /// Records that the latest rescheduling has ordered `copy`.
+  /// Records a drain, a new placement policy or a readmission.
+  mutating func recordReassignment(at now: SimTime) { latest = [(.reassignment, now)] }
+
+  /// Records that the latest of these events has ordered `copy`. `time` is when its object left the
+  /// eviction queue, if it has been there.
   mutating func recordMove(of copy: ReplicationMonitor.Copy, queuedUntil time: SimTime?) {
-    moves[copy] = latest
-    moves[copy]?.dequeuedAt = time
+    moves[copy] = latest + (time.map { [(.evictionQueue, $0)] } ?? [])
   }
 
   mutating func forget(_ copy: ReplicationMonitor.Copy) {
@@ -34,11 +36,14 @@ struct MoveLog: Sendable {
   /// Returns how long the change of `sample`, which arrives at `end`, waited for its object to be
   /// moved; nil if that was not moved.
   func unassignedTime(of sample: LagSample, arrivingAt end: SimTime) -> UnassignedTime? {
-    guard !moves.isEmpty, let move = moves[.init(object: sample.key, cluster: sample.replica)]
+    guard !moves.isEmpty, let stages = moves[.init(object: sample.key, cluster: sample.replica)]
     else { return nil }
-    let start = end - sample.lag
-    let decided = max(start, move.decidedAt)
-    let dequeued = max(decided, move.dequeuedAt ?? decided)
-    return UnassignedTime(cause: move.cause, length: decided - start, queued: dequeued - decided)
+    var start = end - sample.lag
+    var waits: [(cause: LagCause, length: SimDuration)] = []
+    for stage in stages where stage.end > start {
+      waits.append((stage.cause, stage.end - start))
+      start = stage.end
+    }
+    return UnassignedTime(waits: waits)
   }
 }

@@ -35,7 +35,7 @@ public struct ReplicationMonitor: Sendable {
   private var sliceChanges: Int64 = 0
   /// When the hub wrote the Works of each copy that is missing, ascending. Never iterated.
   private var workTimes: [Copy: [SimTime]] = [:]
-  private var moves: MoveLog = MoveLog()
+  var moves: MoveLog = MoveLog()
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
 
@@ -175,11 +175,6 @@ public struct ReplicationMonitor: Sendable {
       recordAbsence(of: key, from: owner, after: change, hadCopy: false, engine)
       stopExpectingCopyIfUnassigned(key, in: cluster, transport, engine)
     }
-  }
-
-  /// Records that the hub chooses other clusters for its objects from `now` on.
-  mutating func recordRescheduling(_ cause: LagCause, at now: SimTime) {
-    moves.recordRescheduling(cause, at: now)
   }
 
   /// Expects `cluster` to have `object` of `hub`. If it replaces another cluster, the changes that

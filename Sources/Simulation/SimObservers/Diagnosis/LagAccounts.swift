@@ -77,9 +77,7 @@ struct LagAccounts: Sendable {
     waits.removeAll()
     var assigned = now - copy.lag
     if let unassigned = copy.unassigned {
-      for (cause, length) in [
-        (unassigned.cause, unassigned.length), (.evictionQueue, unassigned.queued),
-      ] {
+      for (cause, length) in unassigned.waits {
         let time = min(length, departure - assigned)
         waits.add(time, to: LagWait(.lag(cause)))
         assigned = assigned + time
