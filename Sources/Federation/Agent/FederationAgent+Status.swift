@@ -33,11 +33,8 @@ extension FederationAgent {
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
   public var hubBlocker: ProgressBlocker? { considerCallLimit(hub?.blocker) }
 
-  /// What holds up the Works of a hub. Unlike its calls, these never back off.
-  package var workBlocker: ProgressBlocker? {
-    if case .retryBackoff = hub?.blocker { return considerCallLimit(hub?.pipelineBlocker) }
-    return hubBlocker
-  }
+  /// What holds up the Works of a hub. Its calls to member clusters have a queue of their own.
+  package var workBlocker: ProgressBlocker? { considerCallLimit(hub?.pipelineBlocker) }
 
   private func considerCallLimit(_ blocker: ProgressBlocker?) -> ProgressBlocker? {
     // Further workers would only wait for the same tokens.

@@ -222,6 +222,7 @@ struct HubRole: Sendable {
 
   /// What holds up the controllers that write Works; nil if nothing does.
   var pipelineBlocker: ProgressBlocker? {
+    guard pipeline.isCacheSynced else { return .listing }
     if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
     return pipeline.areWorkersBusy ? .workers : nil
   }

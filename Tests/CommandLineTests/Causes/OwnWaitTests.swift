@@ -140,6 +140,18 @@ final class OwnWaitTests: XCTestCase {
       """)
     // The health check takes up to 50 s, and the toleration and the eviction queue 10 s each.
     XCTAssertLessThan(try XCTUnwrap(report.cause(of: "lagAmongOthers")).total, 70_000_000_000)
+    // The cut-off cluster gets no Work for the new objects, so nothing waits for one at the hub.
+    XCTAssertFalse(report.answer.contains("round trips and commits"), report.answer)
+  }
+
+  func testALaterWaveIsNotBlamedOnTheWorkersThatCallAnEarlierOne() throws {
+    let system = "preset: karmada-push, evictAfter: 45s, placement: { wave: 1 }"
+    let text = federation(system, rate: "1/s", fault: "for: 150s, kind: partition, isolate: b")
+    let report = try PrintedReport.of(text, ["duration=240s", "load.keys.count=10"])
+    let waits = try XCTUnwrap(report.cause(of: "lagAmongOthers"), report.screen)
+    let rollout = try XCTUnwrap(waits.parts.first { $0.cause.contains("earlier waves") })
+    XCTAssertGreaterThan(rollout.amount, waits.total / 10 * 9, report.screen)
+    XCTAssertNil(rollout.setting)
   }
 
   func testAClusterThatIsReadmittedHasNoLagWhileItIsCutOff() throws {

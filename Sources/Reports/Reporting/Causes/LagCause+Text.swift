@@ -73,7 +73,8 @@ extension LagCause {
       named("its clock being so far behind the hub's that the hub evicts it", .clocksAhead)
     case .wronglyEvicted: named("the hub's eviction of that healthy cluster", .evictAfter)
     case .orphaned: named("the deletion policy, which keeps the copies", .deletion)
-    case .rollout: named("the staged rollout", .soak)
+    case .rollout:
+      named("the rollout's wait for earlier waves", outcome.settings[.soak] == nil ? nil : .soak)
     case .retriesExhausted: named("a hub that has given up after its retries", nil)
     case .skipped: named("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:

@@ -112,6 +112,7 @@ extension Plan {
       settings[.restartAfter] =
         process.restartAfter.map { durationText($0.nanoseconds) } ?? "never"
     }
+    recordSetting(.soak, [federation.placement.soak].filter { $0 > .zero })
     recordSetting(.firstRetry, [controllers.retry.base])
     recordSetting(.retryBackoff, [controllers.retry.longest])
     recordSetting(.batchLimit, ["\(federation.watches.batchLimit)"])

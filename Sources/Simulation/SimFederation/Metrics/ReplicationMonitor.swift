@@ -35,6 +35,8 @@ public struct ReplicationMonitor: Sendable {
   private var sliceChanges: Int64 = 0
   /// When the hub wrote the Works of each copy that is missing, ascending. Never iterated.
   private var workTimes: [Copy: [SimTime]] = [:]
+  /// At the end of the run, the copies that have no Work and will get none. Never iterated.
+  private var unwanted: Set<Copy> = []
   var moves: MoveLog = MoveLog()
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
@@ -225,14 +227,17 @@ public struct ReplicationMonitor: Sendable {
     }
   }
 
-  /// Returns when the change of `sample`, which arrives at `end`, left the hub's controllers. That
-  /// is its start if it needs no Work.
-  private func departure(of sample: LagSample, arrivingAt end: SimTime) -> SimTime {
+  /// Returns when the change of `sample`, whose lag lasts until `end`, left the hub's controllers.
+  /// That is its start if it needs no Work.
+  private func departure(of sample: LagSample, until end: SimTime, hasArrived: Bool) -> SimTime {
     let start = end - sample.lag
     guard setup.authority.map(ReplicaID.init) == sample.source else { return start }
-    let times = workTimes[Copy(object: sample.key, cluster: sample.replica)] ?? []
+    let copy = Copy(object: sample.key, cluster: sample.replica)
+    let times = workTimes[copy] ?? []
     let first = times.partitionIndex { $0 >= start }
-    return first < times.count ? times[first] : end
+    if first < times.count { return times[first] }
+    // A cluster that the object has left only awaits an earlier Work, which removes its copy.
+    return hasArrived || unwanted.contains(copy) ? start : end
   }
 
   /// Stops expecting `cluster` to have the versions of `object`.
@@ -278,7 +283,8 @@ public struct ReplicationMonitor: Sendable {
   }
 
   private mutating func record(
-    _ sample: LagSample, storedAt revision: Revision?, at time: SimTime, _ engine: Engine
+    _ sample: LagSample, storedAt revision: Revision?, at time: SimTime, hasArrived: Bool = true,
+    _ engine: Engine
   ) {
     if sample.lag > Self.convergedLag { lastLateArrival = time }
     engine.trace(.replicated(sample, dueAt: time - sample.lag))
@@ -290,7 +296,7 @@ public struct ReplicationMonitor: Sendable {
     engine.record(
       .replicated(
         from: from, to: to, lag: sample.lag, acknowledgedAt: time - sample.lag, link: link,
-        atHub: sample.lag - (time - departure(of: sample, arrivingAt: time)),
+        atHub: sample.lag - (time - departure(of: sample, until: time, hasArrived: hasArrived)),
         unassigned: moves.unassignedTime(of: sample, arrivingAt: time)))
     if hasWatchers { engine.record(.served(sample, dueAt: time - sample.lag, storedAt: revision)) }
     guard slices.contains(sample.key) else { return }
@@ -304,9 +310,15 @@ public struct ReplicationMonitor: Sendable {
   /// that they count as missing there.
   mutating func expectQueuedObjects(_ transport: FederationTransport, _ engine: Engine) {
     guard let hub = setup.authority else { return }
-    for object in engine.keys.catalogue.keys(ownedBy: hub) where ledger.isThere(object) {
-      for cluster in transport.agents[hub].intendedClusters(of: object, engine.keys.catalogue) {
+    let (catalogue, store) = (engine.keys.catalogue, transport.store(of: hub, engine))
+    for object in catalogue.keys(ownedBy: hub) {
+      let chosen = transport.agents[hub].intendedClusters(of: object, catalogue)
+      for cluster in chosen where ledger.isThere(object) {
         place(object, in: cluster, by: transport.agents[hub], engine)
+      }
+      for cluster in ledger.audience(of: object).map({ ClusterID(Int($0.index)) })
+      where !chosen.contains(cluster) && !store.hasWork(on: object, for: cluster, catalogue) {
+        unwanted.insert(Copy(object: object, cluster: ReplicaID(cluster)))
       }
     }
   }
@@ -342,7 +354,7 @@ public struct ReplicationMonitor: Sendable {
       }
     }
     if !slices.isEmpty { engine.emit(.count(.endpointChanges, .none, sliceChanges)) }
-    ledger.reportUnseen(at: end) { record($0, storedAt: nil, at: end, engine) }
+    ledger.reportUnseen(at: end) { record($0, storedAt: nil, at: end, hasArrived: false, engine) }
     for cell in unseen.indices where cell / regionCount != cell % regionCount {
       let labels = engine.plan.labels(from: cell / regionCount, to: cell % regionCount)
       engine.emit(.count(.federationUnseen, labels, unseen[cell]))
