@@ -54,7 +54,7 @@ extension Engine {
   }
 }
 
-/// The waits of a change before a hub moved its object to another cluster, in their order.
+/// The waits of a change before a hub moved its object or readmitted its cluster, in their order.
 public struct UnassignedTime: Sendable {
   package let waits: [(cause: LagCause, length: SimDuration)]
 }

@@ -217,7 +217,7 @@ extension FederationState {
       checker.recordVerdict(verdict, on: member, engine)
       if verdict == .good {
         changes.recordReadmission(of: member)
-        replication.moves.recordReassignment(at: engine.now)
+        replication.moves.recordReadmission(of: member, at: engine.now)
       }
       guard verdict == .bad else { return }
       traceWorkload(.missed(member), in: setup.center, engine)

@@ -144,6 +144,15 @@ final class OwnWaitTests: XCTestCase {
     XCTAssertFalse(report.answer.contains("round trips and commits"), report.answer)
   }
 
+  func testAChangeForAnEvictedClusterWithoutAReplacementWaitsForItsReadmission() throws {
+    let system = "preset: karmada-pull, evictAfter: 10s, placement: { only: [c] }"
+    let text = federation(system, rate: "1/s", fault: "for: 150s, kind: partition, isolate: c")
+    let report = try PrintedReport.of(text, ["duration=240s", "load.keys.count=10"])
+    let parts = try XCTUnwrap(report.cause(of: "lagMedianInFault"), report.screen).parts
+    XCTAssertTrue(parts.contains { $0.cause.contains("Ready again") }, report.answer)
+    XCTAssertTrue(parts.allSatisfy { $0.setting != "rtt" || $0.amount < 1_000_000_000 })
+  }
+
   func testALaterWaveIsNotBlamedOnTheWorkersThatCallAnEarlierOne() throws {
     let system = "preset: karmada-push, evictAfter: 45s, placement: { wave: 1 }"
     let text = federation(system, rate: "1/s", fault: "for: 150s, kind: partition, isolate: b")

@@ -11,6 +11,8 @@ struct MoveLog: Sendable {
   private var latest: Stages = []
   /// When the hub last marked each cluster NotReady. Never iterated.
   private var detections: [ClusterID: SimTime] = [:]
+  /// The latest time for which each cluster was evicted. Never iterated.
+  private var evictions: [ReplicaID: (from: SimTime, to: SimTime)] = [:]
   /// Never iterated.
   private var moves: [ReplicationMonitor.Copy: Stages] = [:]
 
@@ -18,6 +20,13 @@ struct MoveLog: Sendable {
 
   mutating func recordEviction(of member: ClusterID, at now: SimTime) {
     latest = [(.healthCheck, detections[member] ?? now), (.toleration, now)]
+    evictions[ReplicaID(member)] = (now, .distantFuture)
+  }
+
+  mutating func recordReadmission(of member: ClusterID, at now: SimTime) {
+    recordReassignment(at: now)
+    let replica = ReplicaID(member)
+    if evictions[replica]?.to == .distantFuture { evictions[replica]?.to = now }
   }
 
   /// Records a drain, a new placement policy or a readmission.
@@ -34,11 +43,16 @@ struct MoveLog: Sendable {
   }
 
   /// Returns how long the change of `sample`, which arrives at `end`, waited for its object to be
-  /// moved; nil if that was not moved.
+  /// moved, or for its evicted cluster to be readmitted; nil if it did neither.
   func unassignedTime(of sample: LagSample, arrivingAt end: SimTime) -> UnassignedTime? {
-    guard !moves.isEmpty, let stages = moves[.init(object: sample.key, cluster: sample.replica)]
-    else { return nil }
+    guard !moves.isEmpty || !evictions.isEmpty else { return nil }
     var start = end - sample.lag
+    guard let stages = moves[.init(object: sample.key, cluster: sample.replica)] else {
+      // A hub does not update the Works of a cluster from which it is evicting objects.
+      guard let eviction = evictions[sample.replica], eviction.from <= start, start < eviction.to
+      else { return nil }
+      return UnassignedTime(waits: [(.notReady, min(end, eviction.to) - start)])
+    }
     var waits: [(cause: LagCause, length: SimDuration)] = []
     for stage in stages where stage.end > start {
       waits.append((stage.cause, stage.end - start))
