@@ -250,7 +250,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
         if isFirst { setTimer(for: part, &io) }
       case .evicted(let member):
         if options.mutant == .givenUpForGood { givenUp.insert(member) }
-      case .disconnect, .observe, .judged, .refused, .stopped, .ignoredWrite: break
+      case .disconnect, .observe, .judged, .refused, .stopped, .ignoredWrite, .held: break
       }
     }
     effects.removeAll(keepingCapacity: true)

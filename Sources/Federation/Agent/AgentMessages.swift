@@ -164,6 +164,8 @@ public enum AgentEffect: Equatable, Sendable {
   case ignoredWrite(RemoteWrite, from: ClusterID)
   /// For observers: the hub has started to move the objects of this cluster elsewhere.
   case evicted(ClusterID)
+  /// For observers: a pass of the hub has held back Works of the object for this reason, or none.
+  case held(KeyID, WorkHold?)
   /// Stop the workloads that the hub has assigned to this cluster (true), or resume them (false).
   case stopped(Bool)
 }

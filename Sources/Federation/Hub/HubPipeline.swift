@@ -92,12 +92,13 @@ struct HubPipeline: Sendable {
 
   /// Passes each transaction that can begin now to `commit`, with its object and with whether it is
   /// the first of a pass.
-  mutating func begin(_ context: AgentContext, commit: (KeyID, [Mutation], Bool) -> Void) {
+  mutating func begin(_ context: inout AgentContext, commit: (KeyID, [Mutation], Bool) -> Void) {
     for object in resumable { waiting[object]?.popFirst().map { commit(object, $0, false) } }
     resumable.removeAll()
     while let number = queue.take(at: context.now) {
       let object = KeyID(UInt32(number))
       let transactions = reconcile(object, context)
+      context.effects.append(.held(object, works.hold.take()))
       guard !transactions.isEmpty else {
         let timers = [
           works.soakEnds[object], deletions.graceEnds[object], scheduler.handovers[object],

@@ -1,6 +1,15 @@
 import FedsimKeyValue
 import FedsimSimKernel
 
+/// What a hub waits for before it writes the next Works of an object.
+public enum WorkHold: Equatable, Sendable {
+  /// A staged rollout needs a cluster's report that it runs this change, or an earlier one.
+  case report
+  case soak(until: SimTime)
+  /// The object was created again, but a cluster has yet to confirm that its old copy is gone.
+  case removal
+}
+
 /// Keeps one Work for each cluster that is chosen for an object. It releases changes in waves, and
 /// withdraws an object from its old clusters when the new ones have taken over.
 struct WorkController: Sendable {
@@ -17,6 +26,8 @@ struct WorkController: Sendable {
   @Indirect var settings: HubSettings
   /// The time at which each object's next wave may begin. Never iterated.
   var soakEnds: [KeyID: SimTime] = [:]
+  /// What has kept the current pass from writing Works; nil if nothing has.
+  var hold: WorkHold?
   /// The division of each workload whose Works are not all written yet. Never iterated.
   var divisions: [KeyID: Division] = [:]
 
@@ -60,6 +71,7 @@ struct WorkController: Sendable {
       let awaitsRemoval =
         settings.rules.removesFirst && works[index]?.isRemoval == true
         && !context.hasApplied(object, in: targets[index])
+      if awaitsRemoval { hold = .removal }
       return works[index] != wanted[index] && !awaitsRemoval
     }.map { (targets[$0], wanted[$0]) }
   }
@@ -104,12 +116,19 @@ struct WorkController: Sendable {
       return work.template.identity == template.identity
         ? !context.isRunning(object, in: member, settings) : !context.hasApplied(object, in: member)
     }
-    if isUnderWay { return [] }
+    if isUnderWay {
+      hold = .report
+      return []
+    }
     let isFirst = outdated.count == scheduler.targets[object].count
     if isFirst, waitsForPods { soakEnds[object] = nil }
     let start = soakEnds[object] ?? (isFirst ? context.now : context.now + rollout.soak)
-    soakEnds[object] = start <= context.now ? nil : start
-    return start <= context.now ? Array(outdated.prefix(rollout.wave)) : []
+    guard start <= context.now else {
+      (soakEnds[object], hold) = (start, .soak(until: start))
+      return []
+    }
+    soakEnds[object] = nil
+    return Array(outdated.prefix(rollout.wave))
   }
 
   /// Returns whether the clusters that are no longer chosen may lose `object`.

@@ -41,7 +41,7 @@ public struct AgentMutator: Sendable {
     case .acceptsStaleWrites: agent.applyIgnoredWrites(&context) { _ in true }
     case .acceptsStaleReadiness:
       agent.applyIgnoredWrites(&context) { if case .readiness = $0 { true } else { false } }
-    case .trustsCache: agent.hub?.pipeline.skipCacheSyncWait(context)
+    case .trustsCache: agent.hub?.pipeline.skipCacheSyncWait(&context)
     case .expiresTombstones(let age): expireTombstones(after: age, input, since: seen, &context)
     case .cursorRunsAhead: break
     }
@@ -97,9 +97,9 @@ extension FederationAgent {
 extension HubPipeline {
   /// Makes a starting hub treat its cache as synced, by pretending that its barrier write has
   /// committed.
-  fileprivate mutating func skipCacheSyncWait(_ context: AgentContext) {
+  fileprivate mutating func skipCacheSyncWait(_ context: inout AgentContext) {
     guard !isCacheSynced else { return }
-    begin(context) { _, _, _ in }
+    begin(&context) { _, _, _ in }
     ended(context.catalogue.cursorKey(of: hub), succeeded: true, context)
   }
 }

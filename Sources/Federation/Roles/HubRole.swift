@@ -148,7 +148,7 @@ struct HubRole: Sendable {
     outbox.release(&limits, &context)
     pipeline.aggregate(&limits, context)
     var transactions: [(KeyID, [Mutation], Bool)] = []
-    pipeline.begin(context) { transactions.append(($0, $1, $2)) }
+    pipeline.begin(&context) { transactions.append(($0, $1, $2)) }
     for (object, mutations, isFirst) in transactions {
       lastCommit += 1
       commits[lastCommit] = object

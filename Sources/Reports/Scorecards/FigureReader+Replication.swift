@@ -169,3 +169,30 @@ extension ScoreFigure {
     excused = min(downtime &+ ScoreRow.lagLongest.margin(at: downtime), value ?? 0)
   }
 }
+
+extension ScoreFigure {
+  /// Returns whether the receiving cluster was down for most of the time that this lag is
+  /// excused. Otherwise, that of the sender was.
+  package func awaitsOwnCluster(in outcome: Outcome) -> Bool {
+    let receiver = Labels.none.adding(.region, filter[.to] ?? "")
+    // Older results do not say which cluster was down.
+    guard outcome.hasData(.clusterDown) else { return true }
+    return outcome.runs[worstRun].number(.clusterDown, receiver) ?? 0 > excused / 2
+  }
+
+  /// Returns whether this is a longest lag with a large wait that some other region lacks.
+  func isLagWithSeveralCauses(in outcome: Outcome) -> Bool {
+    guard metric == .syncLag, statistic == .max else { return false }
+    func time(of wait: MetricRecord) -> Int64 { wait.value.scalar ?? 0 }
+    let waits = outcome.runs[worstRun].records(of: .longestLagWait).filter { $0.window == nil }
+    let ownWaits = waits.filter { $0.labels[.to] == filter[.to] }
+    let largest = ownWaits.map(time).max() ?? 0
+    let regions = Set(waits.map { $0.labels[.to] })
+    return ownWaits.filter { time(of: $0) > largest / 4 }.contains { own in
+      let alike = waits.filter {
+        $0.labels[.kind] == own.labels[.kind] && time(of: $0) > time(of: own) / 10
+      }
+      return Set(alike.map { $0.labels[.to] }) != regions
+    }
+  }
+}

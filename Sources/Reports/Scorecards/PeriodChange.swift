@@ -81,9 +81,9 @@ extension Scorecard {
     return !measured.quantity.isRequest && longest.contains(where: showsHarm)
   }
 
-  /// The longest lag, if it is no harm only because it was to a cluster that was down.
+  /// The longest lag, if it is no harm only because most of it was an outage of either cluster.
   package var lagToDownCluster: ScoreFigure? {
-    guard let figure = self[.lagLongest], figure.excused > 0,
+    guard let figure = self[.lagLongest], figure.excused > (figure.value ?? 0) / 2,
       !showsHarm(.lagLongest) || stated(.lagLongest) != figure,
       let region = figure.filter[.to], figure.period != nil || struckRegions.contains(region)
     else { return nil }

@@ -42,7 +42,8 @@ package struct Phrasing: Sendable {
   package init(_ figure: ScoreFigure, value: String, region: String?, in outcome: Outcome) {
     (self.figure, self.value, request) = (figure, value, figure.failingRequest(in: outcome))
     (periods, isFederation) = (PeriodWords(outcome, figure.period), outcome.hasFederation)
-    if figure.isEverywhere {
+    // A sentence goes on with the cause, which is that of the worst region.
+    if figure.isEverywhere, !figure.isLagWithSeveralCauses(in: outcome) {
       // The region that makes a change does not wait for it.
       let everywhere = figure.metric == .syncLag ? " in every receiving region" : " in every region"
       (place, worstPlace, origin) = (everywhere, everywhere, " from each region")

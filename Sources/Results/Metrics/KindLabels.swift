@@ -147,7 +147,7 @@ public enum LagCause: String, CaseIterable, Sendable {
   case relist
   /// Changes travel in periodic full lists.
   case listInterval
-  /// A staged rollout holds the change back.
+  /// A staged rollout waits for the report of a cluster.
   case rollout
   /// The mirror has stopped.
   case mirrorStopped
@@ -200,6 +200,10 @@ public enum LagCause: String, CaseIterable, Sendable {
   case healthCheck, toleration, evictionQueue
   /// The hub assigned the object to its cluster only after a drain, a new policy or a readmission.
   case reassignment
+  /// A staged rollout lets the soak time pass before its next wave.
+  case soak
+  /// A hub creates an object in a cluster again only after that has confirmed its deletion.
+  case earlierDeletion
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart || self == .quota }

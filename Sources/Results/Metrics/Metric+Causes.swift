@@ -163,8 +163,8 @@ extension Metric {
     .scalar, "federation.lagWait", "lag, by wait", .duration, .lower,
     [.cluster, .from, .to, .kind], needs: [.federation],
     meaning: "The sum of federation.lag over all copies, by what each waited for. `kind` is as in "
-      + "federation.lagShare or queue.wait, or is partition, noQuorum or election. `cluster` is "
-      + "the one that was waited for.")
+      + "federation.lagShare or queue.wait, or is partition, noQuorum, election or unexplained. "
+      + "`cluster` is the one that was waited for.")
   public static let longestLagWait: Metric = Metric(
     .scalar, "federation.longestLagWait", "longest lag, by wait", .duration, .lower,
     [.cluster, .operation, .from, .to, .kind], needs: [.federation], aggregation: .maximum,

@@ -26,7 +26,11 @@ public enum FederationObservation: Sendable {
   /// That begins with the time for which the object was `unassigned` to the cluster, if it was.
   case replicated(
     from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime, link: FederationLink,
-    atHub: SimDuration, unassigned: UnassignedTime?)
+    atHub: SimDuration, unassigned: UnassignedTime?, object: KeyID)
+  /// The hub holds back Works of the object for this reason from now on, or no longer.
+  case held(KeyID, WorkHold?)
+  /// All clusters have the newest version of an object that has been held back.
+  case delivered(KeyID)
   /// A cluster serves a change, or still lacks it when the run ends. `storedAt` is the revision of
   /// the watch event that brings it there; nil if there is no such event.
   case served(LagSample, dueAt: SimTime, storedAt: Revision?)

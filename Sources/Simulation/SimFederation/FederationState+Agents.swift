@@ -231,6 +231,7 @@ extension FederationState {
         changes.recordWrongEviction(of: member)
       }
       failover.recordEviction(of: member, transport, engine)
+    case .held(let object, let hold): replication.recordHold(hold, of: object, engine)
     case .stopped(let isFenced):
       engine.markExercised(.fenced)
       guard failover.recordFencing(isFenced, of: cluster, at: engine.now) else { return }

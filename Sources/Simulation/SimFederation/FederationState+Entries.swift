@@ -168,7 +168,10 @@ extension FederationState {
       replication.moves.recordReassignment(at: engine.now)
       traceOperatorAction(.rearranged, change.cluster, engine)
     case .readiness: checker.recordHubInputChange(at: engine.now)
-    case .stamp, .report, .lease, .rolledOut, .foreign: break
+    case .report, .rolledOut:
+      // The object now waits for the hub's next pass, which may hold it back again.
+      replication.recordHold(nil, of: object, engine)
+    case .stamp, .lease, .foreign: break
     }
   }
 

@@ -118,8 +118,10 @@ extension FederationState {
       ? .fresh : total
   }
 
-  /// Returns what keeps the next version of `key` from `cluster` now.
-  public func lagCause(of key: KeyID, in cluster: ClusterID, _ engine: Engine) -> LagCause {
+  /// Returns what keeps the version of `key` that was `due` at that time from `cluster` now.
+  public func lagCause(of key: KeyID, due: SimTime, in cluster: ClusterID, _ engine: Engine)
+    -> LagCause
+  {
     guard let owner = engine.keys.catalogue.owner(of: key) else { return .transit }
     if let object = sharedObject(key, engine),
       shared?.defersUpdate(of: object, from: owner, in: cluster) == true
@@ -132,9 +134,26 @@ extension FederationState {
       if changes.isWronglyEvicted(cluster) { return diagnosis.causeOfEviction(of: cluster) }
     }
     let link = FederationLink(origin: owner, importer: cluster)
+    if owner == setup.authority { return lagCause(ofHubObject: key, due: due, on: link, engine) }
     let cause = diagnosis.lagCause(on: link, transport, engine)
     guard cause.isOfWorkingMirror, let missing else { return cause }
     return diagnosis.hasDropped(missing.revision, on: link, transport) ? .skipped : cause
+  }
+
+  private func lagCause(
+    ofHubObject object: KeyID, due: SimTime, on link: FederationLink, _ engine: Engine
+  ) -> LagCause {
+    if replication.hasWork(on: object, for: link.importer, since: due) {
+      let missing = replication.ledger.unseenCount(
+        from: ReplicaID(link.origin), at: ReplicaID(link.importer))
+      return diagnosis.lagCause(on: link, pastHub: missing, transport, engine)
+    }
+    let onWay = diagnosis.lagCause(on: link, transport, engine)
+    guard case let hold?? = replication.holds[object], engine.now < hold.end else {
+      return onWay == .rollout ? .transit : onWay
+    }
+    return hold.cause.yields(to: diagnosis.wait(for: onWay, on: link, transport, engine))
+      ? onWay : hold.cause
   }
 
   /// Returns the cause for which `cluster` lacks the oldest of its missing versions of `keys`, as
@@ -148,7 +167,7 @@ extension FederationState {
     guard let key = keys.min(by: { missingSince($0) < missingSince($1) }),
       let owner = engine.keys.catalogue.owner(of: key)
     else { preconditionFailure("a stale answer has no object") }
-    let cause = lagCause(of: key, in: cluster, engine)
+    let cause = lagCause(of: key, due: missingSince(key), in: cluster, engine)
     let link = FederationLink(origin: owner, importer: cluster)
     if cause == .transit, diagnosis.isSlowedDown(link, transport, engine) {
       return Blocker.linkDelay.rawValue

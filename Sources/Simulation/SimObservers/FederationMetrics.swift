@@ -55,14 +55,15 @@ struct FederationMetrics: Sendable {
   ) {
     switch observation {
     case .replicated(
-      let from, let to, let duration, let acknowledged, let link, let atHub, let unassigned):
+      let from, let to, let duration, let acknowledged, let link, let atHub, let unassigned,
+      let object):
       let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
       let part = lagByPeriod[from * regionCount + to].record(
         duration, madeAt: acknowledged, downtime: downtime,
         in: engine.disruptions.part(ofRequestFrom: acknowledged), engine.disruptions.periods)
       periodOfLastChange = part.position.period
       let copy = LagAccounts.Copy(
-        link: link, pair: from * regionCount + to, lag: duration, atHub: atHub,
+        object: object, link: link, pair: from * regionCount + to, lag: duration, atHub: atHub,
         unassigned: unassigned, part: part, hadOutage: downtime > .zero)
       let slowdown = slowdowns.isEmpty ? nil : largestSlowdown(of: copy, slowdowns, engine)
       lagAccounts?.record(copy, slowdown: slowdown, at: engine.now)
@@ -70,6 +71,8 @@ struct FederationMetrics: Sendable {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
       longestLag.record(duration, to: to, madeAt: acknowledged)
+    case .held(let object, let hold): lagAccounts?.holds.record(hold, of: object, at: engine.now)
+    case .delivered(let object): lagAccounts?.holds.forget(object)
     case .copyLost(let from, let to, let acknowledged):
       lostCopies[from * regionCount + to, default: UnansweredWork()]
         .recordFailure(of: .syncLag, due: acknowledged, in: windows)

@@ -232,7 +232,7 @@ public struct Observers: Sendable {
       records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
     case .count(.stepsFailed, let labels, 1...): records.markCutShort(.stepTime, labels, age: .zero)
     case .custom(let observation as FederationObservation):
-      if case .replicated(let from, let to, let age, let made, _, _, _) = observation {
+      if case .replicated(let from, let to, let age, let made, _, _, _, _) = observation {
         federation.markMissing(
           plan.labels(from: from, to: to), madeAt: made, age: age, in: &records)
         guard age >= OutageMeter.shortestOutage else { return }

@@ -42,7 +42,8 @@ struct OutageMetrics: Sendable {
   }
 
   mutating func consume(_ observation: FederationObservation) {
-    guard case .replicated(let from, let to, let duration, let acknowledged, _, _, _) = observation,
+    guard
+      case .replicated(let from, let to, let duration, let acknowledged, _, _, _, _) = observation,
       steadyState.contains(acknowledged.nanoseconds)
     else { return }
     lag[from * regionCount + to, default: Histogram()].record(duration.nanoseconds)

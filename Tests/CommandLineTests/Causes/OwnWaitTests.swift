@@ -153,14 +153,12 @@ final class OwnWaitTests: XCTestCase {
     XCTAssertTrue(parts.allSatisfy { $0.setting != "rtt" || $0.amount < 1_000_000_000 })
   }
 
-  func testALaterWaveIsNotBlamedOnTheWorkersThatCallAnEarlierOne() throws {
-    let system = "preset: karmada-push, evictAfter: 45s, placement: { wave: 1 }"
-    let text = federation(system, rate: "1/s", fault: "for: 150s, kind: partition, isolate: b")
-    let report = try PrintedReport.of(text, ["duration=240s", "load.keys.count=10"])
-    let waits = try XCTUnwrap(report.cause(of: "lagAmongOthers"), report.screen)
-    let rollout = try XCTUnwrap(waits.parts.first { $0.cause.contains("earlier waves") })
-    XCTAssertGreaterThan(rollout.amount, waits.total / 10 * 9, report.screen)
-    XCTAssertNil(rollout.setting)
+  func testALagThatHasEndedIsNotSaidToHaveNoRecovery() throws {
+    let cuts = "for: 40s, kind: partition, isolate: c }, { at: 110s, kind: partition, isolate: c"
+    let report = try PrintedReport.of(federation("strategy: hubPull", rate: "1/s", fault: cuts))
+    let sentence = try XCTUnwrap(report.verdict.first { $0.contains("lag reaches") }, report.answer)
+    XCTAssertTrue(sentence.contains("a later change has waited"), sentence)
+    XCTAssertFalse(sentence.contains("no recovery"), sentence)
   }
 
   func testAClusterThatIsReadmittedHasNoLagWhileItIsCutOff() throws {

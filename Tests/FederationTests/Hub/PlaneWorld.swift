@@ -145,7 +145,7 @@ final class PlaneWorld {
         schedule(.wake(part), after: max(.zero, time - now) + wakeDelay, cluster)
       case .evicted(let member): evicted.append((member, now))
       case .stopped(let isDown): stops.append((cluster, isDown, now))
-      case .disconnect, .observe, .judged, .refused, .ignoredWrite: break
+      case .disconnect, .observe, .judged, .refused, .ignoredWrite, .held: break
       }
     }
   }

@@ -73,14 +73,13 @@ extension LagCause {
       named("its clock being so far behind the hub's that the hub evicts it", .clocksAhead)
     case .wronglyEvicted: named("the hub's eviction of that healthy cluster", .evictAfter)
     case .orphaned: named("the deletion policy, which keeps the copies", .deletion)
-    case .rollout:
-      named("the rollout's wait for earlier waves", outcome.settings[.soak] == nil ? nil : .soak)
+    case .rollout: named("a staged rollout that waits for a cluster's report", nil)
+    case .soak: named("the soak time between the waves of a rollout", .soak)
+    case .earlierDeletion: named("the hub's wait for a cluster to confirm an earlier deletion", nil)
     case .retriesExhausted: named("a hub that has given up after its retries", nil)
     case .skipped: named("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:
-      named(
-        "a mirror that has exited",
-        outcome.settings[.restartAfter] == nil ? nil : .restartAfter)
+      named("a mirror that has exited", outcome.settings[.restartAfter].map { _ in .restartAfter })
     case .writeRoundTrips:
       named("a mirror beside its source, which copies one revision per round trip", .mirrorBeside)
     case .retransmission:

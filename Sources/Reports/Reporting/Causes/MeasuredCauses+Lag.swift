@@ -19,7 +19,8 @@ extension MeasuredCauses {
       case let phase? where isAverage: waits.ofAverageChange(in: phase)
       case let phase?: waits.ofSlowestChange(in: phase)
       }
-    let target = figure.filter[.to].map { " to \(outcome.withoutProvider($0))" } ?? ""
+    let others = row == .lagAmongOthers ? " among the other regions" : ""
+    let target = figure.filter[.to].map { " to \(outcome.withoutProvider($0))" } ?? others
     let change = isAverage ? "the average change" : "the slowest change"
     var found = Breakdown(row, "\(opening)\(change)\(target) takes\(figure.atLeast)", parts)
     found?.hasOwnWaits = true

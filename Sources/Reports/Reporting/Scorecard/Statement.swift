@@ -241,7 +241,11 @@ package struct Statement {
         .unrecovered, filter.with(kind: metric.rawValue)),
       age < value / 10 * 9
     else { return ending }
-    return "\(ending) (the last outage has lasted \(Quantity.duration.plainText(age)))"
+    let time = Quantity.duration.plainText(age)
+    guard metric != .syncLag else {
+      return " (a later change has waited \(time) when the run ends)"
+    }
+    return "\(ending) (the last outage has lasted \(time))"
   }
 
   private func clause(_ row: ScoreRow, _ figure: ScoreFigure, _ scope: Phrasing.Scope) -> String {

@@ -79,7 +79,7 @@ extension TracedRun {
   }
 
   /// Returns what keeps the next version of `key` from `cluster` now.
-  package func lagCause(of key: KeyID, in cluster: ClusterID) -> LagCause {
-    federation?.lagCause(of: key, in: cluster, engine) ?? .transit
+  package func lagCause(of key: KeyID, due: SimTime, in cluster: ClusterID) -> LagCause {
+    federation?.lagCause(of: key, due: due, in: cluster, engine) ?? .transit
   }
 }

@@ -91,7 +91,8 @@ public struct LagSampler: Sendable {
       add(deferred, .clockAhead, from: link.origin, to: link.importer)
       add(count - lost - deferred, cause, from: link.origin, to: link.importer)
       var own: LagCause = lost > 0 ? .skipped : deferred > 0 ? .clockAhead : cause
-      if link.origin == diagnosis.setup.authority, waits.atHub?.kind != .lag(.transit) {
+      let isHeldAtHub = waits.atHub?.kind != .lag(.transit) || cause == .rollout
+      if link.origin == diagnosis.setup.authority, isHeldAtHub {
         own = diagnosis.lagCause(on: link, pastHub: count, transport, engine)
       }
       waits.onLinks.append((link, diagnosis.wait(for: own, on: link, transport, engine)))

@@ -13,6 +13,37 @@ package struct LagWait: Equatable, Sendable {
   package init(_ kind: WaitKind, at cluster: ClusterID? = nil) {
     (self.kind, self.cluster) = (kind, cluster)
   }
+
+  /// Whether the way is interrupted or has yet to recover, instead of being merely slow. A silent
+  /// watch does not count, because the hub may have nothing to send on it.
+  fileprivate var isInterruption: Bool {
+    switch kind {
+    case .partition, .stage, .lag(.outage), .lag(.quota), .lag(.agentRestart): true
+    case .lag(.hubStart), .lag(.silentMember), .lag(.notReady): true
+    case .lag(.connectRetry), .lag(.reconnectBackoff), .lag(.retransmissionBackoff): true
+    default: false
+    }
+  }
+}
+
+extension WorkHold {
+  package var cause: LagCause {
+    switch self {
+    case .report: .rollout
+    case .soak: .soak
+    case .removal: .earlierDeletion
+    }
+  }
+
+  /// The time at which it ends by itself.
+  package var end: SimTime { if case .soak(let end) = self { end } else { .distantFuture } }
+}
+
+extension LagCause {
+  /// Returns whether a copy that the hub holds back for this cause counts as waiting for `onWay`,
+  /// the wait on its own link. An interruption there is what keeps the hub from getting an answer,
+  /// or would keep the copy from arriving anyway. A soak time passes regardless.
+  package func yields(to onWay: LagWait) -> Bool { self != .soak && onWay.isInterruption }
 }
 
 /// What the missing copies wait for at one moment.
@@ -32,8 +63,7 @@ extension LagDiagnosis {
     if engine.groups[hub].isOutOfSpace { return LagWait(.lag(.quota)) }
     if isSilent(hub, transport, engine) { return LagWait(.lag(.silentMember)) }
     if transport.hasCommitFromEarlierTerm(in: hub, engine) { return LagWait(.lag(.lostCommit)) }
-    let usual: LagCause = setup.placement?.rollout == nil ? .transit : .rollout
-    let cause = hubLagCause(transport, engine, ofWorks: true) ?? usual
+    let cause = hubLagCause(transport, engine, ofWorks: true) ?? .transit
     if cause == .silentMember { return waitForSilentMember(transport, engine) }
     guard cause == .slowDisk else { return LagWait(.lag(cause)) }
     return LagWait(.queue(.slowDisk), at: slowDiskBehindWorkers(transport, engine))

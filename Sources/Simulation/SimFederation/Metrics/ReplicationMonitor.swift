@@ -37,6 +37,8 @@ public struct ReplicationMonitor: Sendable {
   private var workTimes: [Copy: [SimTime]] = [:]
   /// At the end of the run, the copies that have no Work and will get none. Never iterated.
   private var unwanted: Set<Copy> = []
+  /// The current hold of each object that has had any since all clusters had it. Never iterated.
+  private(set) var holds: [KeyID: WorkHold?] = [:]
   var moves: MoveLog = MoveLog()
   /// A buffer for the lag samples of one ledger update.
   private var samples: [LagSample] = []
@@ -216,14 +218,31 @@ public struct ReplicationMonitor: Sendable {
     workTimes[Copy(object: object, cluster: replica), default: []].append(now)
   }
 
+  /// Records that `hold` keeps the hub from writing Works of `object`, or that nothing does.
+  mutating func recordHold(_ hold: WorkHold?, of object: KeyID, _ engine: Engine) {
+    guard hold != nil || holds[object] != nil else { return }
+    holds.updateValue(hold, forKey: object)
+    engine.record(.held(object, hold))
+  }
+
+  /// Returns whether the hub has written a Work of `object` for `member` since `time`, which must
+  /// be that of a version that the member lacks.
+  func hasWork(on object: KeyID, for member: ClusterID, since time: SimTime) -> Bool {
+    workTimes[Copy(object: object, cluster: ReplicaID(member))]?.last.map { $0 >= time } ?? false
+  }
+
   /// Forgets the Works that no missing version of the copy in `sample` needs.
-  private mutating func forgetWorks(deliveredBy sample: LagSample) {
+  private mutating func forgetWorks(deliveredBy sample: LagSample, _ engine: Engine) {
     let copy = Copy(object: sample.key, cluster: sample.replica)
     if let missing = ledger.oldestMissingVersion(of: sample.key, at: sample.replica) {
       workTimes[copy]?.removeAll { $0 < missing.acknowledgedAt }
     } else {
       workTimes[copy] = nil
       moves.forget(copy)
+    }
+    if !holds.isEmpty, ledger.isEverywhere(sample.key), holds.removeValue(forKey: sample.key) != nil
+    {
+      engine.record(.delivered(sample.key))
     }
   }
 
@@ -278,7 +297,7 @@ public struct ReplicationMonitor: Sendable {
         sample, storedAt: sample.key == change?.key ? change?.revision : nil, at: engine.now, engine
       )
     }
-    if !workTimes.isEmpty { for sample in samples { forgetWorks(deliveredBy: sample) } }
+    if !workTimes.isEmpty { for sample in samples { forgetWorks(deliveredBy: sample, engine) } }
     samples.empty()
   }
 
@@ -297,7 +316,7 @@ public struct ReplicationMonitor: Sendable {
       .replicated(
         from: from, to: to, lag: sample.lag, acknowledgedAt: time - sample.lag, link: link,
         atHub: sample.lag - (time - departure(of: sample, until: time, hasArrived: hasArrived)),
-        unassigned: moves.unassignedTime(of: sample, arrivingAt: time)))
+        unassigned: moves.unassignedTime(of: sample, arrivingAt: time), object: sample.key))
     if hasWatchers { engine.record(.served(sample, dueAt: time - sample.lag, storedAt: revision)) }
     guard slices.contains(sample.key) else { return }
     let labels = Labels([.init(.to, engine.plan.regions[to].name)])
@@ -312,7 +331,10 @@ public struct ReplicationMonitor: Sendable {
     guard let hub = setup.authority else { return }
     let (catalogue, store) = (engine.keys.catalogue, transport.store(of: hub, engine))
     for object in catalogue.keys(ownedBy: hub) {
-      let chosen = transport.agents[hub].intendedClusters(of: object, catalogue)
+      // An object that is being deleted gets no new Works, even if a client still changes it.
+      let isTerminating = store.record(of: catalogue.key(.deletion, of: object)) != nil
+      let chosen =
+        isTerminating ? [] : transport.agents[hub].intendedClusters(of: object, catalogue)
       for cluster in chosen where ledger.isThere(object) {
         place(object, in: cluster, by: transport.agents[hub], engine)
       }

@@ -1,4 +1,5 @@
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimResults
 import FedsimSimEngine
@@ -9,6 +10,7 @@ import FedsimSimKernel
 struct LagAccounts: Sendable {
   /// A copy that has arrived, or is still missing when the run ends.
   struct Copy {
+    let object: KeyID
     let link: FederationLink
     /// The index of the pair of its regions.
     let pair: Int
@@ -40,7 +42,10 @@ struct LagAccounts: Sendable {
   private static let travel: [WaitKind] = [LagCause.transit, .claims, .writeRoundTrips].map(
     WaitKind.lag)
   private static let transit: LagWait = LagWait(.lag(.transit))
+  /// The most time that a hub's own commits explain, unless a fault slows down its disks.
+  private static let longestCommits: SimDuration = .seconds(2)
 
+  var holds: WorkHolds = WorkHolds()
   private let usual: LagWait
   private var hub: LagTimeline = LagTimeline(usual: transit)
   /// The links that lack copies and have had another wait than the usual one. Never iterated.
@@ -83,7 +88,15 @@ struct LagAccounts: Sendable {
         assigned = assigned + time
       }
     }
-    if assigned < departure { hub.addWaits(from: assigned, to: departure, to: &waits) }
+    if assigned < departure {
+      if let held = holds.timeline(of: copy.object, until: now) {
+        addWaits(of: held, on: copy.link, from: assigned, to: departure)
+      } else {
+        hub.addWaits(from: assigned, to: departure, to: &waits)
+      }
+    }
+    let unlabeled =
+      copy.atHub > Self.longestCommits ? waits[Self.transit] - Self.longestCommits : .zero
     if !links.isEmpty, let timeline = links[copy.link] {
       timeline.addWaits(from: departure, to: now, to: &waits)
       // These two hold up only some changes of their link, and those for long.
@@ -94,8 +107,30 @@ struct LagAccounts: Sendable {
       waits.add(now - departure, to: usual)
     }
     if let slowdown { assignTime(to: slowdown.wait, whichAdds: slowdown.added, pair: copy.pair) }
+    if unlabeled > .zero {
+      waits.move(min(unlabeled, waits[Self.transit]), from: Self.transit, to: LagWait(.unexplained))
+    }
     assert(waits.total == copy.lag, "the waits of a copy must add up to its lag")
     accounts[copy.pair * 2 + (copy.hadOutage ? 1 : 0)][copy.part].add(waits, lag: copy.lag)
+  }
+
+  /// Adds the waits at the hub of a copy whose Work has been `held` back at times.
+  @inline(never) private mutating func addWaits(
+    of held: LagTimeline, on link: FederationLink, from start: SimTime, to end: SimTime
+  ) {
+    let times = [start] + held.changes(after: start, before: end) + [end]
+    for (from, to) in zip(times, times.dropFirst()) {
+      for (hold, time) in held.waits(from: from, to: to).parts {
+        guard hold != WorkHolds.none, case .lag(let cause) = hold.kind else {
+          waits.add(hub.waits(from: from, to: to).scaled(to: time))
+          continue
+        }
+        let onWay = (links[link] ?? hub).waits(from: from, to: to).scaled(to: time)
+        for (wait, time) in onWay.parts {
+          waits.add(time, to: cause.yields(to: wait) ? wait : hold)
+        }
+      }
+    }
   }
 
   /// Gives a slow link or disk the time for which the copy has traveled longer than is usual.

@@ -1,7 +1,7 @@
 import FedsimSimFederation
 import FedsimSimKernel
 
-/// What the copies on one link, or the changes at a hub, have waited for over time.
+/// What the copies on one link, the changes at a hub, or one object have waited for over time.
 ///
 /// The spans ascend and do not overlap. The time between them had the `usual` wait. To bound the
 /// memory, old spans are joined, which keeps their totals and loses only their order.
@@ -45,6 +45,17 @@ struct LagTimeline: Sendable {
     spans[first].waits.add(second.from - spans[first].to, to: usual)
     spans[first].waits.add(second.waits)
     spans[first].to = second.to
+  }
+
+  /// Returns the times at which a span begins or ends, ascending.
+  func changes(after start: SimTime, before end: SimTime) -> [SimTime] {
+    spans.flatMap { [$0.from, $0.to] }.filter { start < $0 && $0 < end }
+  }
+
+  func waits(from start: SimTime, to end: SimTime) -> TimeByCause<LagWait> {
+    var waits = TimeByCause<LagWait>()
+    addWaits(from: start, to: end, to: &waits)
+    return waits
   }
 
   /// Adds the waits from `start` to `end` to `waits`, which thereby grow by exactly that time.

@@ -75,7 +75,7 @@ final class CopyTracer {
       routes[Int(sample.replica.index)].isExpected = true
     case .sampled:
       for index in routes.indices where routes[index].copy == nil && index != source.number {
-        let cause = run.lagCause(of: key, in: ClusterID(index))
+        let cause = run.lagCause(of: key, due: dueAt, in: ClusterID(index))
         routes[index].waits.add(now - max(sampledAt, dueAt), to: cause, at: now)
       }
       sampledAt = now
