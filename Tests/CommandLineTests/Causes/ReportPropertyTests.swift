@@ -122,7 +122,8 @@ final class ReportPropertyTests: XCTestCase {
       report[id]?.status != "measured" && !repeated.contains { $0.rawValue == id }
     }
     let sentences = report.findings.prefix { !$0.hasPrefix("Before the fault") }.filter {
-      $0.contains(/no recovery by the end|does not finish|is unknown|primaries remain/)
+      $0.contains(
+        /no recovery by the end|a later change has|does not finish|is unknown|primaries remain/)
         && $0.contains(/because|same reason|under a fault/)
     }
     XCTAssertGreaterThanOrEqual(sentences.count, open.count, "\(open)\(context)")
