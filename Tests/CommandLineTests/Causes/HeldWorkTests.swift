@@ -80,6 +80,14 @@ final class HeldWorkTests: XCTestCase {
     XCTAssertFalse(answer.contains("while its cluster is down"), answer)
   }
 
+  func testAnOutageAndTheCrashOfAnAgentAreTwoCauses() throws {
+    let loss = "for: 10s, kind: regionLoss, region: eu-west-1"
+    let crash = "at: 45s, for: 100s, kind: crash, process: agent, target: eu-west-1"
+    let report = try report("preset: ocm", fault: "\(loss) }, { \(crash)")
+    XCTAssertLessThan(try time(of: "the outage of", in: "lagLongest", report), 11 * Self.second)
+    XCTAssertGreaterThan(try time(of: "controllers", in: "lagLongest", report), 90 * Self.second)
+  }
+
   func testAShortOutageIsNotBlamedForALongSoakTime() throws {
     let outage = "for: 10s, kind: regionLoss, region: eu-central-1"
     let system = "preset: karmada-push, placement: { wave: 1, soak: 30s }"

@@ -159,6 +159,9 @@ final class OwnWaitTests: XCTestCase {
     let sentence = try XCTUnwrap(report.verdict.first { $0.contains("lag reaches") }, report.answer)
     XCTAssertTrue(sentence.contains("a later change has waited"), sentence)
     XCTAssertFalse(sentence.contains("no recovery"), sentence)
+    XCTAssertTrue(report.answer.contains(/lag, longest .* at least/), report.answer)
+    let waits = try XCTUnwrap(report.cause(of: "lagLongest"), report.screen)
+    XCTAssertTrue(waits.sentence.hasPrefix("During the fault at 20 s"), waits.sentence)
   }
 
   func testAClusterThatIsReadmittedHasNoLagWhileItIsCutOff() throws {

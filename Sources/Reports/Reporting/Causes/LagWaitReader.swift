@@ -83,18 +83,17 @@ struct LagWaitReader {
       return kind.cause(between: isDirect ? ends.map(outcome.withoutProvider) : [], in: outcome)
     }
     let cluster = outcome.noun(ofCluster: name)
-    let text =
-      switch kind {
-      case .stage(.noQuorum): "the outage of \(cluster)"
-      case .stage(.election): "the election of an etcd leader in \(cluster)"
-      case .queue(.slowDisk): "the slowed-down disk of \(cluster)"
-      default: "the controllers of \(cluster) being down"
-      }
-    guard kind != .queue(.slowDisk) else {
-      return RootCause(RootCause.slowDisk.kind, text, .faultDiskDelay)
+    // The loss of a quorum and that of the controllers share a `CauseKind`, but are two causes.
+    func own(_ general: CauseKind, _ text: String) -> RootCause {
+      RootCause(general, text, nil, naming: [name, kind.name])
     }
-    return RootCause(
-      kind == .stage(.election) ? .stage(.election) : .lag(.outage), text, nil, naming: [name])
+    return switch kind {
+    case .stage(.noQuorum): own(.lag(.outage), "the outage of \(cluster)")
+    case .stage(.election): own(.stage(.election), "the election of an etcd leader in \(cluster)")
+    case .queue(.slowDisk):
+      RootCause(RootCause.slowDisk.kind, "the slowed-down disk of \(cluster)", .faultDiskDelay)
+    default: own(.lag(.outage), "the controllers of \(cluster) being down")
+    }
   }
 }
 

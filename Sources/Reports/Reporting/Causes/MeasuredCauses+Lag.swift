@@ -12,7 +12,9 @@ extension MeasuredCauses {
       leftOut: row == .lagAmongOthers ? card.struckRegions : [])
     let phase = row.measured?.period
     let isAverage = row.measured?.isTail == false
-    let opening = outcome.isDisturbed ? phase.map { PeriodWords(outcome)[$0] + ", " } ?? "" : ""
+    let words = PeriodWords(outcome, figure.period)
+    let period = phase.map { words[$0] } ?? (words.isOneOfSeveral ? words.during : nil)
+    let opening = outcome.isDisturbed ? period.map { "\($0), " } ?? "" : ""
     let parts =
       switch phase {
       case nil: waits.ofChange(withLag: figure.value ?? 0, in: outcome.runs[figure.worstRun])

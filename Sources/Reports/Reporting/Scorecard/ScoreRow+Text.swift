@@ -38,6 +38,8 @@ extension ScoreRow {
       return switch form {
       case .cell where self == .dataLoss: "\(text) and growing"
       case .sentence where self == .dataLoss: "\(text) and still growing"
+      // The change that is still missing need not be the one that has waited longest.
+      case .cell where self == .lagLongest: "at least \(text)"
       case .cell: "not recovered after \(text)"
       case .compactCell: "\(text), ongoing"
       case .sentence: "at least \(text) (not recovered)"

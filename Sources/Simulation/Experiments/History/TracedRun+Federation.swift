@@ -78,7 +78,7 @@ extension TracedRun {
     simulation.system.context.loads[LoadIndex(index)].cluster
   }
 
-  /// Returns what keeps the next version of `key` from `cluster` now.
+  /// Returns what keeps the version of `key` that was `due` at that time from `cluster` now.
   package func lagCause(of key: KeyID, due: SimTime, in cluster: ClusterID) -> LagCause {
     federation?.lagCause(of: key, due: due, in: cluster, engine) ?? .transit
   }
