@@ -141,3 +141,21 @@ extension Histogram {
     }
   }
 }
+
+extension Outcome {
+  /// Returns this outcome without the measurements whose `label` has none of `values`. Those that
+  /// lack the label stay.
+  package func keeping(_ label: LabelName, among values: [String]) -> Outcome {
+    func isForeign(_ labels: Labels) -> Bool { labels[label].map(values.contains) == false }
+    var own = self
+    for run in runs.indices {
+      own.runs[run].records.removeAll { isForeign($0.labels) }
+      own.runs[run].series.removeAll { isForeign($0.labels) }
+      own.runs[run].phased.removeAll { isForeign($0.labels) }
+      for period in runs[run].periods.indices {
+        own.runs[run].periods[period].records.removeAll { isForeign($0.labels) }
+      }
+    }
+    return own
+  }
+}

@@ -16,6 +16,9 @@ public struct Outcome: Sendable {
   public var loadSignature: String = ""
   /// The same text with the clients' settings at their defaults; nil in results before 0.8.
   package var demandSignature: String?
+  /// The names of those `metricsOfWorkload` that the loads and steps are meant to produce; nil in
+  /// results before 0.9.
+  package var workload: [String]?
   /// Canonical text of the faults and of the steps that destroy members; nil in old result files.
   package var faultSignature: String?
   /// The configured run length and the unmeasured warm-up at its start, in simulated nanoseconds.
@@ -86,6 +89,8 @@ public struct Outcome: Sendable {
     public var kind: Kind = .other
     /// The etcd members that a partition cuts off from all others.
     public var isolatedMembers: [String] = []
+    /// The region that is lost as a whole; nil for any other fault.
+    package var lostRegion: String?
 
     public init(text: String, start: Int64?, end: Int64?, clause: String = "") {
       self.text = text

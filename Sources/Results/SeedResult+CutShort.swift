@@ -16,6 +16,7 @@ extension SeedResult {
         && filter.pairs.allSatisfy { record.labels[$0.name] ?? $0.value == $0.value }
     }
     switch metric {
+    case .regionDowntime: return unendedRegionDowntimes(filter, window: window)
     case .unserved:
       // The downtime of all requests does not grow while only the reads or the writes fail.
       return open.filter { $0.labels[.operation] == filter[.operation] }

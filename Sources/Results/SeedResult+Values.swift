@@ -29,6 +29,9 @@ extension SeedResult {
   ) -> [MetricRecord] {
     // A run without faults is normal throughout.
     let wanted = phase == .normal && disturbances.isEmpty ? nil : phase
+    if metric == .regionDowntime, wanted == nil {
+      return regionDowntimes(in: window).filter { $0.labels.matches(filter) }
+    }
     let matching = records(of: metric, byPhase: wanted != nil).filter {
       $0.window == window && $0.phase == wanted && $0.labels.matches(filter)
     }

@@ -35,7 +35,7 @@ final class WrongGuessTests: XCTestCase {
       ("@", "checks: [availability > 99%]", "expect: [okRatio > 99%]"),
       (
         "@", "expect: { writeP99: 1s, sync: { p50: 2s } }",
-        "expect: [write p99 <= 1s, syncLag p50 <= 2s]"
+        "expect: [write p99 <= 1s, sync p50 <= 2s]"
       ),
       ("expect: [@]", "p99 write latency < 1s", "\"client.write.latency p99 < 1s\""),
       ("expect: [@]", "write p99 in us-east-1 < 1s", "\"write{region=us-east-1} p99 < 1s\""),

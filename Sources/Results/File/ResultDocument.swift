@@ -113,6 +113,10 @@ struct ResultDocument {
       .stored("document", \.document, .string.described("The scenario file as it was read.")),
       .stored("load", \.loadSignature, .string.described(load)),
       .omittedIfNil("demand", \.demandSignature, .string.described(demand)),
+      .omittedIfNil(
+        "workload", \.workload,
+        JSONCodec<[String]>.list(.string).described(
+          "The latency metrics that the loads are meant to produce, and recovery.downtime.")),
       .stored("strictLimits", \.hasStrictLimits, .boolean, .optional),
       .stored("suppressWarnings", \.suppressedWarnings, .list(.string), .optional),
       .stored(

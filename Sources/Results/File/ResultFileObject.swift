@@ -51,6 +51,7 @@ extension Outcome.FaultSummary: ResultFileObject {
       .stored("clause", \.clause, .string.described(clause), .optional),
       .stored("kind", \.kind, .enumeration("kind of fault"), .optional),
       .stored("isolatedMembers", \.isolatedMembers, .list(.string), .optional),
+      .omittedIfNil("lostRegion", \.lostRegion, .string),
     ]
   }
 }

@@ -30,6 +30,8 @@ struct StrictReader {
     let byKind: [LimitFigure] =
       switch metric {
       case .unserved, .outage, .kindDowntime: downtimesByKind
+      case .regionDowntime where run.sourcesOfRegionDowntime.contains(.kindDowntime):
+        downtimesByKind
       case .okRatio: successRatesByKind
       default: []
       }
@@ -180,7 +182,9 @@ struct StrictReader {
   /// Returns whether the subject's label `operation`, if it has one, covers `kind`.
   private func covers(_ kind: RequestClass) -> Bool {
     guard let operation = subject.filter[.operation] else { return true }
-    guard metric != .kindDowntime else { return operation == kind.rawValue }
+    guard metric != .kindDowntime, metric != .regionDowntime else {
+      return operation == kind.rawValue
+    }
     return switch kind {
     case .write: operation == RequestClass.write.rawValue
     case .read, .serializableRead, .lookup: operation == RequestClass.read.rawValue

@@ -12,7 +12,7 @@ extension Metric {
     .lagWithOutage,
     .lagBeyondOutage,
     .clusterDown,
-    .loadDowntime, .unanswered, .inFlight, .idleLoad,
+    .loadDowntime, .failedOfKind, .unanswered, .inFlight, .idleLoad,
   ]
 
   public static let unrecovered: Metric = Metric(
@@ -203,6 +203,11 @@ extension Metric {
     [.cluster, .region, .load, .operation], needs: [.load], aggregation: .maximum,
     meaning: "The client.unserved of one kind of request of one load. It is recorded only for a "
       + "load that shares its region with another, whose successes can hide its downtime.")
+  public static let failedOfKind: Metric = Metric(
+    .scalar, "client.failedOfKind", "failed requests by kind", .count, .lower,
+    [.cluster, .region, .kind], needs: [.load],
+    meaning: "The parts of client.failed, without calls. `kind` is the name of the latency that "
+      + "the requests would have had.")
   public static let unanswered: Metric = Metric(
     .scalar, "run.unanswered", "work without a latency", .count, .lower,
     [.cluster, .region, .load, .operation, .from, .to, .kind], hasWindows: true,

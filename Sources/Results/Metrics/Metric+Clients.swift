@@ -4,7 +4,8 @@ extension Metric {
     .writeLatency, .readLatency, .staleReadLatency, .resolveLatency, .callLatency, .updateLatency,
     .keepAliveLatency, .watchDelay, .watchCommitDelay, .watchRelistTime, .operationsOffered,
     .operationsSucceeded, .operationsFailed, .operationsPending, .errors, .conflicts, .okRatio,
-    .okRate, .writeRate, .outage, .unserved, .downtimeStage, .absent, .unavailable, .resolveWrong,
+    .okRate, .writeRate, .outage, .regionDowntime, .unserved, .downtimeStage, .absent,
+    .unavailable, .resolveWrong,
     .resolveWrongFor, .resolveEmpty, .resolveMissed,
     .resolveLocalRatio, .callsToDead, .callsToDeadFor, .leasesGranted,
     .leasesLost, .leaseKeysExpired, .leaseExpiry, .leaseOverdue, .leaseAbandoned,
@@ -134,6 +135,14 @@ extension Metric {
       + "succeeded, or were waiting for writes and none succeeded. It is 0 in a run without "
       + "faults, elections, failed requests or downtime. Without a region filter, the worst region "
       + "is reported. For the total of all long gaps, see client.unserved.")
+  public static let regionDowntime: Metric = Metric(
+    .scalar, "region.downtime", "worst downtime", .duration, .lower,
+    [.cluster, .region, .operation], needs: [.load], hasWindows: true, aggregation: .maximum,
+    meaning: "The column `downtime` of the table by region, which is also its short name unless "
+      + "the scenario has a recovery step. It is the worse of client.worstDowntime and "
+      + "client.call.downtime. With Kubernetes, it is client.call.downtime, or without end users "
+      + "kubernetes.api.downtime. Without a filter, the worst region is reported. With `during`, "
+      + "only the downtime within that interval counts.")
   public static let unserved = Metric(
     .scalar, "client.unserved", "downtime", .duration, .lower, [.cluster, .region, .operation],
     aliases: ["unserved", "client.downtime"], needs: [.load], aggregation: .maximum,

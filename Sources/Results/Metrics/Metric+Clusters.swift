@@ -111,7 +111,7 @@ extension Metric {
     aliases: ["downtime", "recovery.rto"], needs: [.recoveryStep],
     meaning: "Time from the last acknowledged write before an etcd cluster was restored from a "
       + "snapshot, or restarted with --force-new-cluster, until the first acknowledged write "
-      + "afterward. For the downtime that clients see after any fault, use client.downtime.")
+      + "afterward. In a scenario without such a step, `downtime` means region.downtime.")
   public static let walFsync = Metric(
     .distribution, "disk.fsync", "WAL fsync", .duration, .lower, [.cluster, .region],
     aliases: ["fsync"],

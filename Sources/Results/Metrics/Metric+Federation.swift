@@ -13,7 +13,8 @@ extension Metric {
 
   public static let syncLag = Metric(
     .distribution, "federation.syncLag", "replication lag", .duration, .lower, [.from, .to],
-    aliases: ["syncLag", "federation.replicationLag", "replicationLag"], needs: [.federation],
+    aliases: ["syncLag", "federation.replicationLag", "replicationLag", "sync"],
+    needs: [.federation],
     hasWindows: true, row: Row(rank: 220, statistics: [.p99]),
     meaning: "Time from the commit of a write in its source cluster until the write is visible in "
       + "another cluster. A write that has not arrived by the end of the run counts with its lag "

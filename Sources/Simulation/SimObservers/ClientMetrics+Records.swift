@@ -80,6 +80,9 @@ extension ClientMetrics {
       tally.unanswered.addMetrics(labels, to: &records)
       for (_, own) in tally.parts.all {
         records.merge(.remoteReadTrip, labels, own.remoteReadTrips)
+        for (kind, count) in failuresByKind(own, of: tally) {
+          records.count(.failedOfKind, kind, count)
+        }
       }
       for (kind, meter) in tally.outages?.kinds ?? [] {
         let own = labels.adding(.operation, kind.rawValue)
@@ -89,6 +92,15 @@ extension ClientMetrics {
         records.markCutShort(.loadDowntime, own, age: meter.unrecovered)
       }
     }
+  }
+
+  /// Returns the records of `Metric.failedOfKind` for the `measured` requests of a load.
+  private func failuresByKind(_ measured: PhaseMeasurements, of load: LoadMeasurements) -> [(
+    Labels, Int64
+  )] {
+    let clients = plan.labels(cluster: load.cluster, region: load.region)
+    let failed = zip(Self.latencyMetrics, measured.failures).filter { $1 > 0 && $0 != .callLatency }
+    return failed.map { (clients.with(kind: $0.rawValue), $1) }
   }
 
   /// Adds the counts of each load, if an expectation needs them.
@@ -121,6 +133,9 @@ extension ClientMetrics {
           records.merge(metric, labels, latencies, in: part)
         }
         records.merge(.remoteReadTrip, labels, own.remoteReadTrips, in: part)
+        for (kind, count) in failuresByKind(own, of: tally) {
+          records.count(.failedOfKind, kind, count, in: part)
+        }
         if regions.contains(tally.region) { add(own.counts, of: tally.region, part, to: &records) }
       }
     }

@@ -26,6 +26,8 @@ struct ClientMetrics: Sendable {
     var counts: Counts = Counts()
     /// The latencies of successful operations, by index in `latencyMetrics`.
     var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
+    /// The numbers of failed operations, by the same index.
+    var failures: [Int64] = latencyMetrics.map { _ in 0 }
     /// The usual round trips of the serializable reads that another region has served.
     var remoteReadTrips: Histogram = Histogram()
     /// The breakdowns by index in `Attribution.Operation.allCases`.
@@ -224,6 +226,7 @@ struct ClientMetrics: Sendable {
       updateCounts(load, at: due) { $0.succeeded += 1 }
     } else {
       loads[load].parts[part].counts.failed += 1
+      loads[load].parts[part].failures[operation.kind.metrics.latency] += 1
       loads[load].parts[part].counts.errors[error, default: 0] += 1
       series.recordFailure(due: operation.intended, in: loads[load].region)
       updateCounts(load, at: due) { $0.failed += 1 }

@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimResults
+import FedsimSimKernel
 
 /// The parts of a scenario that decide whether an expectation makes sense.
 struct ExpectContext {
@@ -90,5 +91,15 @@ struct ExpectContext {
     case .recoveryStep:
       (steps.contains(where: \.isRecovery), "there is no restoreSnapshot or forceNewCluster step")
     }
+  }
+}
+
+extension ExpectContext {
+  /// Creates the context of a scenario that has been read without errors.
+  init(_ plan: Plan) {
+    self.init(
+      regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
+      hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
+      duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
   }
 }

@@ -131,7 +131,10 @@ struct ExpectationDecoder {
   private mutating func metric(
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
-    if let found = Metric.parse(name) { return found }
+    if let (metric, statistic) = Metric.parse(name) {
+      let hasRecoveryStep = context?.steps.contains(where: \.isRecovery) ?? false
+      return (metric.meant(by: name, hasRecoveryStep: hasRecoveryStep), statistic)
+    }
     let near = ExpectationGuess.metric(meantBy: name)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
@@ -171,7 +174,9 @@ struct ExpectationDecoder {
     for entry in view.entries("where") {
       guard let value = entry.value.string else { continue }
       let names = allowed.map(\.rawValue)
-      guard let label = allowed.first(where: { $0.rawValue == entry.key }) else {
+      // The table by region shows a delay in the row of the region that receives the change.
+      let isReceiver = entry.key == "region" && [.syncLag, .watchDelay].contains(metric)
+      guard let label = isReceiver ? .to : allowed.first(where: { $0.rawValue == entry.key }) else {
         let near = nearestName(to: entry.key, among: names)
         let list = "labels: \(names.joined(separator: ", "))"
         findings.add(
@@ -199,7 +204,9 @@ struct ExpectationDecoder {
     if let found = known.first(where: { $0.name == value }) { return found.full }
     if let meant = regionMeant(by: value, among: known.map(\.full)) { return known[meant].full }
     let near = nearestName(to: value, among: known.map(\.name))
-    let names = known.map(\.full).prefix(12).joined(separator: ", ")
+    var seen: Set<String> = []
+    let names = known.map(\.full).filter { seen.insert($0).inserted }.prefix(12).joined(
+      separator: ", ")
     findings.add(
       .badLabel, "the label \(quoted(label.rawValue)) has no value \(quoted(value))", at: span,
       label: "unknown",

@@ -69,12 +69,7 @@ public enum ExpectationText {
     _ node: JSONNode?, of text: String, _ findings: Findings, for plan: Plan?, needsLimit: Bool
   ) -> ExpectationResult {
     let source = SourceText(name: "--expect", bytes: Array(text.utf8))
-    let context = plan.map { plan in
-      ExpectContext(
-        regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
-        hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
-        duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
-    }
+    let context = plan.map(ExpectContext.init)
     var decoder = ExpectationDecoder(findings: findings, context: context, needsLimit: needsLimit)
     let rule = node.flatMap {
       decoder.rules(ObjectView($0, ScenarioSchema.expectation), line: 0, column: 0).first

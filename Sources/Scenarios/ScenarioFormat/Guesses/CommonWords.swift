@@ -74,8 +74,8 @@ enum CommonWords {
     "write": "latency put writes putlatency",
     "read": "get reads getlatency",
     "okRatio": "availability uptime success",
-    "client.downtime": "downtime unavailability",
-    "syncLag": "sync synclatency replication propagation",
+    "downtime": "unavailability apidowntime",
+    "sync": "synclatency replication propagation",
     "federation.discoveryLag": "discovery discoverylatency",
   ]
 

@@ -5,8 +5,8 @@ import FedsimResults
 enum ExpectationGuess {
   /// The help for a metric whose meaning is not known.
   static let commonRules: String =
-    "common rules are \"write p99 < 200ms\", \"okRatio >= 99%\", \"client.downtime < 5s\" and "
-    + "\"syncLag p99 < 1s\"; \"fedsim list metrics\" has all metrics"
+    "common rules are \"write p99 < 200ms\", \"okRatio >= 99%\", \"downtime < 5s\" and "
+    + "\"sync max < 1s\"; \"fedsim list metrics\" has all metrics"
 
   /// Returns the metric that `name` probably means, with any statistic that it contains.
   static func metric(meantBy name: String) -> String? {

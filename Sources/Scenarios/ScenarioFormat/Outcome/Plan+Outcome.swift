@@ -14,6 +14,7 @@ extension Plan {
     outcome.document = document
     outcome.loadSignature = loadSignature
     outcome.demandSignature = demandSignature
+    outcome.workload = workload.map(\.rawValue)
     outcome.faultSignature = faultSignature
     outcome.duration = duration.nanoseconds
     outcome.warmup = warmup.nanoseconds
@@ -39,6 +40,20 @@ extension Plan {
     outcome.settings = settings
     if kubernetes.count == groups.count { outcome.machines = machines(of: kubernetes) }
     return outcome
+  }
+
+  /// Those of `Outcome.metricsOfWorkload` that the scenario produces. The single requests of steps
+  /// are not measured.
+  private var workload: [Metric] {
+    var context = ExpectContext(self)
+    context.loads.removeAll(where: \.isClientOfSteps)
+    let writes = context.loads.flatMap(\.mix).map(\.operation).filter(\.isWrite)
+    return Outcome.metricsOfWorkload.filter { metric in
+      guard context.obstacle(to: metric) == nil else { return false }
+      // An update has a latency of its own.
+      if metric == .writeLatency { return writes.contains { $0 != .update } }
+      return metric != .syncLag || kubernetes.isEmpty && !writes.isEmpty
+    }
   }
 
   private var summary: String {
@@ -151,7 +166,8 @@ extension Plan {
       summary.kind = .partition
       summary.isolatedMembers = bothWays ? isolatedMembers(between: from, and: to) : []
     case .linkLoss, .memberLoss: summary.kind = .packetLoss
-    case .crash, .regionLoss, .linkDelay, .pause, .slowDisk, .transferLeader, .endpoints,
+    case .regionLoss(let region): summary.lostRegion = regions[region].name
+    case .crash, .linkDelay, .pause, .slowDisk, .transferLeader, .endpoints,
       .overreach, .kubernetes:
       break
     }

@@ -24,7 +24,9 @@ extension Plan {
   /// "clients use the nearest member"; empty where loads differ in it, or nobody has a choice.
   var clientsText: String {
     guard groups.contains(where: { $0.members.count > 1 }) else { return "" }
-    let choices = Set(loads.map { $0.member == nil ? $0.memberChoice : nil })
+    let measured = loads.filter { !$0.isClientOfSteps }
+    let choices = Set(
+      (measured.isEmpty ? loads : measured).map { $0.member == nil ? $0.memberChoice : nil })
     guard choices.count == 1, let choice = choices.first else { return "" }
     return switch choice {
     case .nearest: "clients use the nearest member"
