@@ -82,7 +82,7 @@ extension FigureReader {
 
   /// Returns the longest lag to each region in this reader's period. The time that a change has
   /// waited for a cluster that was down is excused, because nobody could have read it there.
-  private func longestLags() -> [ScoreFigure] {
+  func longestLags() -> [ScoreFigure] {
     (region.map { [$0] } ?? outcome.regions).compactMap { target in
       let filter = Labels.none.adding(.to, target)
       func longest(besides metric: Metric) -> ScoreFigure? {

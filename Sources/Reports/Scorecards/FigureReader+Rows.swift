@@ -99,12 +99,16 @@ extension FigureReader {
       }
     }
     guard card[.requestsFailed] != nil else { return }
+    card.setFiguresByPlace(
+      [failedShareOfWorstKind(in: nil)].compactMap(\.self), of: .requestsFailed)
     card[.requestsPending] = failedShare(.operationsPending, of: .operationsOffered, in: nil)
     if card[.callsFailed] == nil {
       let shares = periods.compactMap {
         $0.failedShare(.operationsFailed, of: .operationsOffered, in: .fault)
       }
       card.takeWorstPeriod(among: shares, of: .requestsFailedInFault)
+      let ofWorstKind = periods.compactMap { $0.failedShareOfWorstKind(in: .fault) }
+      card.setFiguresByPlace(ofWorstKind, of: .requestsFailedInFault)
     }
     card[.apiDowntime] = downtime(in: .apiDowntime, beside: card)
   }

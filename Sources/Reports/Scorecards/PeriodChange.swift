@@ -55,17 +55,6 @@ extension Scorecard {
     return cards.compactMap { $0.stated(row) }.sorted { $0.value ?? 0 > $1.value ?? 0 }
   }
 
-  /// Returns the changes in `row` that a short report must show: the largest harmful one, and the
-  /// highest median that has doubled.
-  package func mainChanges(in row: ScoreRow) -> [PeriodChange] {
-    let largest = harmfulChanges(in: row).prefix(1)
-    let doubled = changes.filter { $0.row == row && $0.isDoubled }
-    guard let highest = doubled.max(by: { $0.figure.value ?? 0 < $1.figure.value ?? 0 }),
-      !largest.contains(highest)
-    else { return Array(largest) }
-    return largest + [highest]
-  }
-
   /// Returns whether the harm of a longest delay says all that `row` would: it has the p99 of that
   /// delay in a fault, the lag during the recovery, or the same maximum among fewer clusters.
   package func isCoveredByLongestDelay(_ row: ScoreRow) -> Bool {
@@ -91,8 +80,14 @@ extension Scorecard {
   }
 
   /// Returns the figure of `row` of which reports speak. That is the one of the clients whom a
-  /// fault has slowed most, although others may always be slower.
+  /// fault has slowed most, although others may always be slower. A share of failed requests is
+  /// that of the worst kind.
   package func stated(_ row: ScoreRow) -> ScoreFigure? {
+    if ScoreRow.sharesOfFailedRequests.contains(row), let pooled = self[row] {
+      var figure = figuresByPlace(of: row).reduce(nil, ScoreFigure.worse) ?? pooled
+      figure.period = figure.period ?? pooled.period
+      return figure
+    }
     guard row == .lagLongest, let longest = self[row], longest.excused > 0 else {
       return harmfulChanges(in: row).first?.figure ?? self[row]
     }

@@ -18,6 +18,8 @@ package struct Phrasing: Sendable {
     package var design: String?
     /// The longest of several outages, with its unit; nil for a single one.
     package var longestOutage: String?
+    /// Whether other seeds have a lower figure.
+    package var variesBySeed: Bool = false
     /// Whether that service has one replica.
     package var isOnlyPod: Bool = false
 
@@ -57,6 +59,7 @@ package struct Phrasing: Sendable {
       place = " from \(source.trimmingPrefix(prefix)) to \(target)"
     }
     guard let cluster = figure.filter[.cluster], !outcome.hasData(.nodesTotal) else { return }
+    if figure.metric == .operationsFailed { origin += " to the cluster \(cluster)" }
     (place, worstPlace) = (
       "\(place) in the cluster \(cluster)", "\(worstPlace) in the cluster \(cluster)"
     )
@@ -65,13 +68,22 @@ package struct Phrasing: Sendable {
   /// The noun for the writes that the figure measures.
   var write: String { figure.metric == .apiWrite ? "API write" : "write" }
 
-  /// The length of a downtime, or that of the longest of several outages.
-  var length: String { scope.longestOutage.map { "up to \($0)" } ?? value }
+  /// The noun for the requests of a share of failures.
+  var failingRequests: String { (figure.failingKind?.noun ?? "API request") + "s" }
+
+  /// The length of a downtime, or that of the longest of several outages or seeds.
+  var length: String {
+    scope.longestOutage != nil || scope.variesBySeed
+      ? "up to \(scope.longestOutage ?? value)" : value
+  }
 
   /// Returns the number and the total of several outages, and a `clause` that holds for that total,
   /// in parentheses.
   func outages(inWhich clause: String? = nil) -> String {
-    let total = scope.longestOutage.map { _ in "\(figure.outages.count) outages, \(value) in all" }
+    let seed = scope.variesBySeed ? " in the worst seed" : ""
+    let total = scope.longestOutage.map { _ in
+      "\(figure.outages.count) outages\(seed), \(value) in all"
+    }
     let notes = [total, clause].compactMap(\.self)
     return notes.isEmpty ? "" : " (\(notes.joined(separator: ", in which ")))"
   }

@@ -23,6 +23,8 @@ package struct ScoreFigure: Equatable, Sendable {
   package var isEverywhere: Bool = false
   /// Whether the downtime of one kind of request is nearly the same for all requests.
   package internal(set) var affectsAllRequests: Bool = false
+  /// The kind of request whose share of failures this is; nil if all kinds fare alike.
+  package internal(set) var failingKind: ScoreQuantity?
   /// Whether the downtimes of the regions, which are about as long, are at the same time; nil if
   /// that is not known.
   var isSimultaneous: Bool?

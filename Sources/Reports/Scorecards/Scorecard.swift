@@ -71,7 +71,7 @@ package struct Scorecard: Sendable {
   }
 
   /// Returns the figures of a downtime for each region, and those of a derived row also for each of
-  /// its services or sources.
+  /// its services or sources. For a share of failed requests, they are those of the worst kind.
   package func figuresByPlace(of row: ScoreRow) -> [ScoreFigure] {
     details[row.rawValue] ?? []
   }
@@ -114,6 +114,9 @@ package struct Scorecard: Sendable {
       self[row] = ScoreFigure.worse(self[row], other[row])
     }
     changes += other.changes
+    for row in ScoreRow.sharesOfFailedRequests {
+      setFiguresByPlace(figuresByPlace(of: row) + other.figuresByPlace(of: row), of: row)
+    }
   }
 
   /// Whether a rollout does not finish.
