@@ -30,7 +30,8 @@ final class ChartTests: XCTestCase {
       for count in 1...4 {
         let screen = lines(Array((all + all).prefix(count)), ReportOptions())
         let text = screen.joined(separator: "\n")
-        XCTAssertLessThanOrEqual(screen.count, 40, text)
+        // The table of more than two designs gets a line for each further row.
+        XCTAssertLessThanOrEqual(screen.count, 40 + 3 * max(0, count - 2), text)
         XCTAssertTrue(screen.contains { $0.contains(title) }, text)
       }
     }

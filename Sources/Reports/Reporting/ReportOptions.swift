@@ -33,6 +33,8 @@ public struct ReportOptions: Equatable, Sendable {
   public var noisePercent: Int = 0
   /// Rows to show; nil for those that have something to say.
   public var metrics: [Metric]?
+  /// The statistics to show of those metrics, in place of their usual ones. Never iterated.
+  package var statistics: [Metric: [Statistic]] = [:]
   /// The price of 10^9 bytes between regions, in millionths of a dollar. If it is nil, only
   /// comparisons of Kubernetes clusters show a cost.
   public var pricePerGigabyte: Int64?

@@ -24,7 +24,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 1 } }],
         "load": [{ "from": "far", "to": "etcd", "arrivals": { "fixed": "2/s" },
           "operation": "put", "timeout": "10s" }]
-        """, says: ["The average write takes 2.6 s."],
+        """, says: ["The average write takes 2.6 s, all of which"],
       never: ["No write succeeds", "outage"]),
     Case(
       scenario: """
@@ -39,7 +39,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 1 }, "disk": "900ms" }],
         "load": [{ "from": "a", "arrivals": { "fixed": "30/s" }, "operation": "put",
           "timeout": "1s" }]
-        """, says: ["84% of the API requests fail", "`groups.disk`"]),
+        """, says: ["89% of the API requests fail", "`groups.disk`"]),
     Case(
       scenario: """
         "duration": "20s", "warmup": "2s", "regions": ["a", "b"],

@@ -64,18 +64,21 @@ final class SeveralFaultTests: XCTestCase {
       "at: 27s, for: 30s, kind: pause, target: osl", "at: 27s, for: 30s, kind: pause, target: waw")
     XCTAssertEqual(report.cause(of: "apiDowntime")?.kind, "noQuorum", report.screen)
     XCTAssertEqual(report.cause(of: "apiDowntime")?.period?.faults, [1, 2])
-    XCTAssertTrue(report.screen.contains(/API downtime[ -]+17 s +3\d s/), report.screen)
+    let blocks = /cut off\n.* 17 s\nDuring the faults from 27 s on\n.* 3\d s\n/
+    XCTAssertTrue(report.screen.contains(blocks), report.screen)
   }
 
-  func testEachSlowFaultHasItsColumnItsRateAndItsCause() throws {
+  func testEachSlowFaultHasItsBlockItsRateAndItsCause() throws {
     let report = try report(
       loads: "from: lis, clients: 1",
       faults: "at: 10s, for: 20s, kind: linkDelay, between: [osl, lis], rtt: 470ms",
       "at: 40s, for: 20s, kind: slowDisk, target: lis, extra: 100ms")
     // A write takes the slow round trip, the one to waw and the fsyncs, or half a second.
     XCTAssertEqual(try seconds("writeMedianInFault", in: report), 0.5, accuracy: 0.02)
-    XCTAssertTrue(report.screen.contains(/successes per second +12 +2(\.1)? +\d/), report.screen)
-    XCTAssertTrue(report.screen.contains(/10 to 30 s +40 to 60 s/), report.screen)
+    let rates = /before the fault: 12\n.* at 10 s: 2(\.1)?\n.* is slow: \d/
+    XCTAssertTrue(report.screen.contains(rates), report.screen)
+    let blocks = /is 470 ms\n +lis +5\d\d ms.*\nWhen the disk of lis is slow\n +lis +2\d\d ms/
+    XCTAssertTrue(report.screen.contains(blocks), report.screen)
     let causes = report.causes.filter { $0.row == "writeMedianInFault" }
     XCTAssertEqual(causes.map(\.kind), ["linkDelay", "slowDisk"])
     XCTAssertEqual(causes.map(\.period?.faults), [[0], [1]])

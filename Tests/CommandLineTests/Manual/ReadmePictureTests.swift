@@ -1,4 +1,5 @@
 import FedsimPlaying
+import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimTestSupport
@@ -22,8 +23,30 @@ final class ReadmePictureTests: XCTestCase {
       "TERM=xterm-256color \(command) --color always --charset block --theme dark 2> /dev/null")
     XCTAssertEqual(result.status, 0, result.output)
     let rows = result.output.components(separatedBy: "\n").dropLast()
-    XCTAssertLessThanOrEqual(rows.count, 35, result.output)
+    XCTAssertLessThanOrEqual(rows.count, 40, result.output)
     try check(TerminalPicture.still(["$ \(command)"] + rows), isSavedAs: "answer.svg")
+  }
+
+  func testASmallTerminalKeepsTheLatencyChartTheTableAndTheVerdict() throws {
+    let results = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
+    defer { try? FileManager.default.removeItem(at: results) }
+    let names = ["etcd-stretched", "etcd-federated"]
+    let command =
+      ["compare", "--seeds", "1..2", "--save", results.path] + names.map { "builtin:\($0)" }
+    _ = try Programs.fastest().output(of: command, input: "")
+    let outcomes = try names.map { name in
+      try ResultFile.decode(Array(Data(contentsOf: results.appending(path: "\(name).result.json"))))
+    }
+    var options = ReportOptions(width: 80)
+    options.height = 24
+    options.scenarioArguments = names.map { ["scenarios/\($0).json"] }
+    let screen = ScenarioReport(outcomes, Judgement.comparing(outcomes))
+      .rendered(as: .terminal, options)
+    XCTAssertLessThanOrEqual(screen.count { $0 == "\n" }, 23, screen)
+    XCTAssertTrue(screen.hasPrefix("Write latency"), screen)
+    XCTAssertEqual(screen.matches(of: /-1 +[\d.]+ ms +[\d.]+ ms/).count, 6, screen)
+    let words = screen.replacing("\n", with: " ")
+    XCTAssertTrue(words.contains(/does better.* times as long.* The price is/), screen)
   }
 
   func testTheAnimationHasTheFramesOfPlay() throws {

@@ -32,8 +32,9 @@ final class LowTerminalTests: XCTestCase {
       let files = ["stretched", "federated"].map { "\(folder)/etcd-\($0).result.json" }
       let text = try screen(["compare"] + files)
       for part in [
-        "Write latency before the fault", "API downtime in ap-northeast-1", "longest no answer",
-        "Federated does better. Stretched serves no ", "because Raft's messages cross regions",
+        "Write latency before the fault", "p50 p99 p50 p50 max downtime", "stretched us-east-1",
+        "federated us-east-1", "Federated does better: stretched serves no ",
+        "because Raft's messages cross regions",
         "The price is that federated takes", "More: taller window",
       ] {
         XCTAssertTrue(text.contains(part), "\(part)\n\(text)")

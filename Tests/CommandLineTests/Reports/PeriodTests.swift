@@ -73,8 +73,8 @@ final class PeriodTests: XCTestCase {
       let screen = try screen(run)
       for quantity in ScoreQuantity.allCases where quantity.isRequest {
         guard let worst = worstDoubledMedian(of: quantity, in: run) else { continue }
-        let row = "\(quantity.noun)[^,]*, median [^a-z]+m?s \(PlainNumber.duration(worst))"
-        XCTAssertTrue(screen.contains(try Regex(row)), "\(row)\n\(text)\n\(screen)")
+        let cell = " downtime .*(While|When|During) .* \(PlainNumber.duration(worst)) .*(none|s) "
+        XCTAssertTrue(screen.contains(try Regex(cell)), "\(cell)\n\(text)\n\(screen)")
       }
     }
   }
@@ -108,13 +108,15 @@ final class PeriodTests: XCTestCase {
       let summary = ReportSummary(outcomes)
       let context = "\(leader)\n\(trouble)\n\(try ScreenRules.check(outcomes, trouble))"
       guard let winner = summary.headline.ranking.winners.first else { return }
-      let prices = summary.verdict(isBrief: true).findings.filter { $0.text.contains("price is") }
+      let prices = summary.verdict(isBrief: false).findings.filter(\.isPrice)
+      // The short verdict has room for at least one of them, and the table has the others.
+      let stated = summary.verdict(isBrief: true).findings.filter { $0.text.contains("price is") }
       for row in ScoreRow.allCases where summary.table.best(in: row) == [1 - winner] {
         guard let measured = row.measured, !measured.isTail else { continue }
         // A difference that a fault leaves as it was is the price of normal operation.
         let periods = [measured.period] + (summary.table.harms.contains(row) ? [] : [.normal])
         let isNamed = prices.contains { periods.contains($0.row?.measured?.period ?? .fault) }
-        XCTAssertTrue(isNamed, "\(row) \(context)")
+        XCTAssertTrue(isNamed && !stated.isEmpty, "\(row) \(context)")
       }
     }
   }
@@ -128,7 +130,7 @@ final class PeriodTests: XCTestCase {
       let load = "load: [{ from: [b, c], operation: \(operation), arrivals: { fixed: 20/s } }]\n"
       let screen = try screen(outcome(design + load + Self.slowLink))
       let patterns = [
-        "^Median [a-z ]*\(noun) latency", "before the fault in the fault \(noun) in c, median",
+        "^Median [a-z ]*\(noun) latency", #"is 600 ms c \d{3} ms \S+ m?s none"#,
         "median \(noun) in c takes .* instead of .* because of the delay that the fault adds",
       ]
       for pattern in patterns { XCTAssertTrue(screen.contains(try Regex(pattern)), screen) }
@@ -356,7 +358,7 @@ final class PeriodTests: XCTestCase {
     let run = try outcome(
       Self.islands + "load: [{ from: a, clients: 2, think: 100ms, during: [10s, 12s] }]")
     let screen = try screen(run)
-    XCTAssertTrue(screen.contains(/successes per second, 10 to 12 s (1\d|2[0-4])\b/), screen)
+    XCTAssertTrue(screen.contains(/successes per second, 10 to 12 s: (1\d|2[0-4])\b/), screen)
   }
 
   func testTheFirstSentenceKeepsItsCauseHoweverLongTheOthersAre() {

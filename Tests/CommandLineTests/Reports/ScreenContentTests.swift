@@ -47,9 +47,10 @@ final class ScreenContentTests: XCTestCase {
     ]
     try expect(
       outcomes, "Why stretched is slow: the average write from c", "Raft append",
-      "Federated does better. Stretched serves no write", "cannot reach etcd's quorum",
+      "Federated does better: stretched serves no write", "cannot reach etcd's quorum",
       "because Raft's",
-      "The price is", "change synchronized.* at once", "discovery after an export.* no change")
+      "The price is", #"stretched a \d+ ms \d+ ms - - none"#, #"c \S+ ms \S+ ms \d+ ms 5\S+ s none"#
+    )
     let equal = try ScreenRules.check([outcomes[0], outcomes[0]])
     XCTAssertFalse(equal.contains("log scale") || equal.contains("Successful"), equal)
   }
@@ -95,8 +96,9 @@ final class ScreenContentTests: XCTestCase {
       expect: [{ metric: raft.elections, atMost: 3 }]
       """
     try expect(
-      [outcome(Self.stretched + text)], #"^Do updates conflict\?"#, #"update conflicts \d+ \d+"#,
-      #"successes per second \d+ \d"#, #"step defragment, longest \d"#,
+      [outcome(Self.stretched + text)], #"^Do updates conflict\?"#, #"update conflicts: \d+"#,
+      #"successes per second in the step: \d"#, #"step defragment, longest: \d"#,
+      "update update p50 p99 downtime",
       "elections none <= 3 ok",
       "repeated after a conflict")
   }
@@ -105,7 +107,7 @@ final class ScreenContentTests: XCTestCase {
     try LongRun.require()
     let fault = "faults: [{ at: 8s, kind: endpoints, service: shop, group: a, ready: 1 }]"
     let run = try outcome(Self.federated + Self.writes + fault)
-    try expect([run], #"discovery after an export, longest [56]\d ms"#, #"synchronized .* \d+ ms"#)
+    try expect([run], #"discovery after an export, longest: [56]\d ms"#, "write write sync sync")
     XCTAssertNil(AverageWrite(run, Scorecard(run)))
   }
 
@@ -128,7 +130,7 @@ final class ScreenContentTests: XCTestCase {
       faults: [{ at: 8s, kind: crash, group: two, target: leader }]
       """
     try expect(
-      [outcome(text)], "by cluster one two", #"API downtime none \S+ s, ongoing"#,
+      [outcome(text)], #"one from a \S+ ms \S+ ms none"#, #"two from a \S+ ms \S+ ms 8 s, ongoing"#,
       "in the cluster two")
   }
 

@@ -151,7 +151,7 @@ final class UnfinishedWorkTests: XCTestCase {
 
       """
     let screen = try ScreenRules.check([outcome(design, expecting: ["client.unserved, below: 1m"])])
-    XCTAssertTrue(screen.contains(/API downtime +[\d.]+ s, ongoing/), screen)
+    XCTAssertTrue(screen.contains(/\nb .* [\d.]+ s, ongoing/), screen)
     XCTAssertTrue(screen.contains(/downtime of all requests +none +< 60 s +ok/), screen)
     try check(design, ["client.unserved, where: { operation: write }, below: 1m": .undecided])
   }

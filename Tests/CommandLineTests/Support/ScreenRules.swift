@@ -12,33 +12,26 @@ enum ScreenRules {
     let report = ScenarioReport(outcomes, Judgement.comparing(outcomes))
     let screen = report.rendered(as: .terminal, ReportOptions(width: 80))
     let (summary, context) = (ReportSummary(outcomes), "\(context)\n\(screen)")
-    XCTAssertLessThanOrEqual(screen.count { $0 == "\n" }, FirstScreen.maxLines, context)
+    let maxLines = FirstScreen.maxLines + FirstScreen.maxLinesForRows
+    XCTAssertLessThanOrEqual(screen.count { $0 == "\n" }, maxLines, context)
     XCTAssertFalse(screen.contains(/\bin [A-D]\b|\[\d\]|`faults\./), context)
-    let (cards, verdict) = (summary.table.cards, summary.verdict(isBrief: true))
-    let words = ([verdict.lead] + verdict.items).joined(separator: " ").split(separator: " ")
-    let mayBeLeftOut = verdict.findings.dropFirst().contains {
-      !$0.isUnended && ![.required, .requiredWithCause].contains($0.need)
-    }
-    if mayBeLeftOut {
-      XCTAssertLessThanOrEqual(words.count, Conclusion.maxWords, context)
+    let (cards, verdict) = (summary.headline.table.cards, summary.verdict(isBrief: true))
+    let counted = verdict.findings.filter { !$0.isUnended && !$0.isCondition }
+    let sentences = counted.map(\.text).joined(separator: " ").matches(of: /\.( |$)/)
+    XCTAssertLessThanOrEqual(sentences.count, 3, context)
+    for finding in counted.dropFirst() where finding.row != nil && !finding.isPrice {
+      XCTAssertNotNil(finding.reason, context)
     }
     XCTAssertTrue(
       verdict.findings[0].text.contains(/because|for the same reason/)
         || verdict.findings[0].reason == nil, context)
-    let rows = ScreenTable(summary, findings: verdict.findings).rows
-    let lines = screen.split(separator: "\n").map {
-      $0.replacing(/\s+/, with: " ").trimmingPrefix(" ")
-    }
-    for (rank, harm) in summary.table.harms.enumerated()
+    let words = screen.replacing(/\s+/, with: " ")
+    for (rank, harm) in summary.headline.table.harms.enumerated()
     where rank == 0 || cards.contains(where: { $0.isUnended(harm) }) {
-      let worst = cards.filter { $0.showsHarm(harm) }.map { $0.stated(harm) }.reduce(
-        nil, ScoreFigure.worse)
-      let text = harm.texts(ofFigures: [worst], as: .compactCell)[0]
-      let row = try XCTUnwrap(
-        rows.first { $0.source == harm } ?? rows.first { $0.source?.baseline == harm.baseline },
-        "\(harm)\(context)")
-      let isShown = lines.contains { $0.hasPrefix(row.label.prefix(8)) && $0.contains(" \(text)") }
-      XCTAssertTrue(isShown, "\(harm) is \(text)\(context)")
+      let figures = cards.filter { $0.showsHarm(harm) }.map { $0.stated(harm) }
+      let worst = try XCTUnwrap(figures.reduce(nil, ScoreFigure.worse))
+      let texts = [harm.textWithRange(of: worst), harm.text(of: worst.value)]
+      XCTAssertTrue(texts.contains { words.contains(" \($0)") }, "\(harm) is \(texts)\(context)")
     }
     checkLowTerminal(report, verdict, whole: screen, context)
     return screen
@@ -60,7 +53,7 @@ enum ScreenRules {
     XCTAssertLessThanOrEqual(height(low), max(23, height(least)), "\(context)\n\(low)")
     let words = low.replacing(/\s+/, with: " ")
     for (index, finding) in verdict.findings.enumerated() where index == 0 || finding.isRequired {
-      // A list of waits stands in for the first cause.
+      // A list of waits can stand in for the first cause.
       let text = index == 0 && finding.reason?.waits != nil ? finding.bare : finding.text
       XCTAssertTrue(
         words.contains(text) || words.contains(finding.text), "\(text)\(context)\n\(low)")

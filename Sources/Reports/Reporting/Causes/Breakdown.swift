@@ -187,10 +187,10 @@ package struct Breakdown {
       PlainNumber.duration(total, in: scale), PlainNumber.duration(part.amount, in: scale)
     )
     guard !isStillBlocked || isWhole else {
-      return "\(subject.capitalizedFirst) \(whole). What still blocks the recovery is \(cause)."
+      return "\(subject.capitalizedFirst) \(whole), and what still blocks the recovery is \(cause)."
     }
-    let share = whole == own ? "All of that" : isWhole ? "Almost all of that" : "Of that, \(own)"
-    return "\(subject.capitalizedFirst) \(whole). \(share) is due to \(cause)."
+    let share = whole == own ? "all of which" : isWhole ? "almost all of which" : "of which \(own)"
+    return "\(subject.capitalizedFirst) \(whole), \(share) is due to \(cause)."
   }
 
   /// The title of a table or chart of the parts, without its unit.

@@ -41,10 +41,12 @@ struct LatencyCauses {
       (!isKubernetes ? "" : local == nil ? "API " : "etcd ")
       + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
     let isAverage = statistic == .mean || statistic == .p50 && own.waits.isEmpty
+    // Each seed records the waits of its own median request, whereas a figure pools the seeds.
+    let seeds = !isAverage && outcome.runs.count > 1 ? ", averaged over the seeds," : ""
     let subject =
       statistic == .p99
       ? "\(period)the slowest 1% of \(noun)s\(origin) take"
-      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin) takes"
+      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin)\(seeds) takes"
     var all = parts(of: own)
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"

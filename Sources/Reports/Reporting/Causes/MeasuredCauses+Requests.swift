@@ -139,8 +139,8 @@ extension MeasuredCauses {
   func failedRequests(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let isKubernetes = figure.metric == .apiFailed || figure.metric == .apiDowntime
     let words = PeriodWords(outcome)
-    let subject =
-      "failed requests\(place(of: figure))\(words.isOneOfSeveral ? " " + words.during : "")"
+    let time = words.isOneOfSeveral ? " " + words.during : ""
+    let subject = "failed \(isKubernetes ? "kubectl " : "")requests\(place(of: figure))\(time)"
     guard !isKubernetes else {
       if row != .apiDowntime, figure.value ?? 0 < 10_000 { return nil }
       // Results before 0.4 have no root causes.

@@ -97,12 +97,24 @@ struct MeasuredEvents {
     return Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000, lasting: time / 4)?.cause
   }
 
+  /// Returns whether 1% of the reads behind a p99 have a trip to another region of half of it.
+  private func isDueToRemoteReads(_ figure: ScoreFigure) -> Bool {
+    let reads = outcome.histogram(.staleReadLatency, filter: figure.filter, phase: figure.phase)
+    let trips = outcome.histogram(.remoteReadTrip, filter: figure.filter, phase: figure.phase)
+    let long = trips.nonZero.filter { $0.value >= (figure.value ?? 0) / 2 }
+    return long.reduce(0) { $0 + $1.count } * 100 >= max(1, reads.count)
+  }
+
   /// Returns the fault that has slowed down requests which have no waits of their own, such as
   /// serializable reads or those of kubectl; nil if none was measured to be large enough.
   private func causeOfSlowdown(in row: ScoreRow) -> RootCause? {
     guard let measured = row.measured, measured.quantity.isRequest, measured.quantity != .call,
       !row.isNormal, let figure = card.stated(row), let time = figure.value
     else { return nil }
+    if measured.quantity == .serializableRead, measured.isTail, isDueToRemoteReads(figure) {
+      return RootCause(
+        .latency(.clientTrip), "the round trip to a member in another region", .clientMembers)
+    }
     let stalls = outcome.histogram(.retransmissionWait, filter: figure.place)
     if measured.isTail, stalls.max >= time / 2 { return .retransmission }
     if outcome.faults.isEmpty, outcome.duration(ofSetting: .stepTime) ?? 0 >= time / 2 {

@@ -64,9 +64,9 @@ package struct Overload {
     sentence =
       "\(subject) is overloaded\(period)\(runs): \(Self.rateText(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
-      + " and \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
-      + (includesWarmUpBacklog && !isSpike ? ", including the backlog from the warm-up. " : ". ")
-      + "The bottleneck is \(cause.textWithSetting(in: outcome))."
+      + ", \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
+      + (includesWarmUpBacklog && !isSpike ? ", including the backlog from the warm-up" : "")
+      + ", and the bottleneck is \(cause.textWithSetting(in: outcome))."
   }
 
   private typealias OverloadRates = (

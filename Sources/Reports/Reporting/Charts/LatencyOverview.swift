@@ -9,7 +9,7 @@ struct LatencyOverview {
 
   func lines() -> [Line] {
     let (table, frame) = (summary.table, charts.frame)
-    let screen = ScreenTable(summary, findings: [])
+    let (designs, parts) = (ScreenColumn.designs(summary.causes), ScreenColumn.parts(of: summary))
     let named = frame.options.metrics
     let rows = ScoreRow.allCases.filter { row in
       guard let measured = row.measured, !measured.isTail, measured.period != .after,
@@ -22,7 +22,7 @@ struct LatencyOverview {
       frame.draws && !rows.isEmpty
       ? ScoreQuantity.allCases.flatMap { quantity in
         rows.filter { $0.measured?.quantity == quantity }.map {
-          screen.latencyStrips(of: $0).lines(in: frame)
+          LatencyStrips(of: $0, designs: designs, parts: parts).lines(in: frame)
         }
       } : [charts.lines(.percentiles)]
     let slowed = table.harms.filter { $0.measured?.quantity.isRequest == true }

@@ -21,7 +21,7 @@ struct StalenessChart {
       return joined(
         shown.map {
           frame.titleLines("Staleness of reads\(outcomes.titleSuffix($0))")
-            + stalenessByRegionTable(outcomes[$0])
+            + stalenessByTableByRegion(outcomes[$0])
         })
     }
     let plot = TerminalPlot(
@@ -82,7 +82,7 @@ struct StalenessChart {
 
   /// Returns the staleness by reading region as a table, which replaces the strips where they
   /// cannot be drawn.
-  private func stalenessByRegionTable(_ outcome: Outcome) -> [Line] {
+  private func stalenessByTableByRegion(_ outcome: Outcome) -> [Line] {
     let statistics: [Statistic] = [.p50, .p99, .max]
     var table = ReportTable("reading region")
     for title in ["reads"] + statistics.map(\.rawValue) {

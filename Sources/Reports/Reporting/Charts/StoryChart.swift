@@ -6,16 +6,24 @@ import FedsimText
 package struct StoryChart {
   private let outcomes: [Outcome]
   private let runs: [SeedResult]
+  /// The words after a title that say which of several seeds is shown.
+  private let seedNote: String
   /// One or two panels, of which the first shows the worst harm that has a series.
   private var panels: [StoryPanel] = []
 
   var topic: StoryPanel.Topic { panels[0].topic }
 
   /// Fails if nothing was harmed, or if all designs fare alike.
-  package init?(_ outcomes: [Outcome], _ causes: [MeasuredCauses]) {
+  package init?(_ summary: ReportSummary) {
+    let causes = summary.headline.causes
+    outcomes = causes.map(\.outcome)
     guard !outcomes.contains(where: \.runs.isEmpty) else { return nil }
-    self.outcomes = outcomes
-    runs = causes.map { $0.outcome.runs[$0.card.shownRun] }
+    runs = zip(outcomes, summary.shownRuns).map { $0.runs[$1] }
+    let seeds = runs.map(\.seed).distinct.map(String.init)
+    let failed = "seed\(seeds.count > 1 ? "s" : "") \(seeds.listed)"
+    seedNote =
+      outcomes[0].runs.count == 1
+      ? "" : ", in \(summary.showsFailedSeed ? failed : "a typical seed")"
     for (topic, row) in Self.topics(of: causes.map(\.card)) where panels.count < 2 {
       let regionLimit = outcomes.count > 1 || !panels.isEmpty ? 1 : 3
       guard let panel = StoryPanel(topic, row: row, causes, runs, regionLimit: regionLimit) else {
@@ -68,7 +76,7 @@ package struct StoryChart {
     let plot = TerminalPlot(frame, left: names, right: all.map(\.right))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     let strips = panels.flatMap { panel in
-      frame.titleLines(panel.title)
+      frame.titleLines(panel.title + seedNote)
         + panel.curves.map { curve in
           let cells = panel.heights(of: curve.series, count: plot.columns, on: panel.stripAxis).map
           {
@@ -127,7 +135,8 @@ package struct StoryChart {
     let faults = runs[curves[0].design].disruptionIntervals(of: duration)
     return .lineChart(
       LineChart(
-        title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
+        title: title + seedNote,
+        xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
         yTicks: ticks, curves: lines, height: 100,
         lanes: ReplayView.Lane.packing(faults, title: "")))
   }

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimStatistics
 import FedsimText
 
 /// One measured thing of a story chart, with a curve for each design, region or cluster.
@@ -135,8 +136,9 @@ struct StoryPanel {
     case .deployments: return [StoryChart.deployments(in: run)].compactMap(\.self)
     case .members:
       // A result does not say when a finished catch-up took place, so designs cannot be compared.
-      guard designs.count == 1, let figure, figure.worstRun == designs[0].card.shownRun
-      else { return [] }
+      guard designs.count == 1, var figure else { return [] }
+      // The chart can show another seed than the figure's.
+      figure.value = run.unfinished(.catchUp, figure.place).compactMap(\.samples?.max).max()
       return [StoryChart.timeUpToDate(before: figure, in: run)].compactMap(\.self)
     case .latency:
       let all = StoryChart.latencies(of: latencyMetric, statistic, in: run)

@@ -77,6 +77,13 @@ struct Measure {
     return statistics.map { Measure(entry.row?.title ?? entry.title, metric, $0) }
   }
 
+  /// Returns the rows that `--metric` asks for; nil without that option.
+  static func requested(by options: ReportOptions) -> [Measure]? {
+    options.metrics?.flatMap { metric in
+      options.statistics[metric]?.distinct.map { number(metric, $0, .none) } ?? rows(of: metric)
+    }
+  }
+
   /// Creates a measure whose title is `name`, followed by the statistic unless that is `value`.
   private init(_ name: String, _ metric: Metric, _ statistic: Statistic) {
     title = statistic == .value ? name : "\(name) \(statistic.rawValue)"
@@ -95,12 +102,12 @@ struct Measure {
     return measure
   }
 
-  /// Returns the columns of a sweep that have data: those of `metrics`, or the default ones if nil.
-  static func columns(_ metrics: [Metric]?, _ outcomes: [Outcome]) -> [Measure] {
+  /// Returns the columns of a sweep that have data: the `requested` ones, or else the default ones.
+  static func columns(_ requested: [Measure]?, _ outcomes: [Outcome]) -> [Measure] {
     // With Kubernetes, the requests of etcd's own clients are a detail.
     let isKubernetes = outcomes.contains { $0.hasData(.nodesTotal) }
     let candidates =
-      metrics?.flatMap(rows(of:))
+      requested
       ?? standard.filter {
         $0.metric.entry.row?.inSweeps == true && ![.p90, .p999].contains($0.statistic)
           && isKubernetes
@@ -111,7 +118,7 @@ struct Measure {
 
   /// The rows that say something about `outcomes`, split by a label when asked.
   static func rows(for outcomes: [Outcome], _ options: ReportOptions) -> [Measure] {
-    let candidates = options.metrics?.flatMap(rows(of:)) ?? standard
+    let candidates = requested(by: options) ?? standard
     let present = candidates.filter { measure in
       outcomes.contains { $0.hasData(measure.metric) }
     }.flatMap { [$0] + $0.splitByStage(outcomes) }

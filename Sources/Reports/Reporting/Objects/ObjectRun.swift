@@ -11,12 +11,13 @@ struct ObjectRun {
   let expectations: [Judgement.Item]
 
   /// Returns a run for each of `outcomes` whose steps make requests: one with an unexpected answer
-  /// if there is one, and otherwise the first.
-  static func all(_ outcomes: [Outcome], _ judgements: [Judgement]) -> [ObjectRun] {
+  /// if there is one, and otherwise the one that is `shown`.
+  static func all(_ outcomes: [Outcome], _ judgements: [Judgement], shown: [Int]) -> [ObjectRun] {
     outcomes.enumerated().compactMap { index, outcome in
       let items = judgements.dropFirst(index).first?.items.filter { $0.rule.answer != nil } ?? []
       let unexpected = items.lazy.compactMap(\.worstSeed).first
-      guard let run = outcome.runs.first(where: { $0.seed == unexpected }) ?? outcome.runs.first,
+      let usual = outcome.runs.dropFirst(shown[index]).first
+      guard let run = outcome.runs.first(where: { $0.seed == unexpected }) ?? usual,
         !run.historiesOfSteps.isEmpty
       else { return nil }
       let name = outcomes.count > 1 ? outcomes.shortNames[index] : ""

@@ -10,7 +10,7 @@ struct ServiceChart {
   /// The shortest stale time that gets a label, in nanoseconds. Sampling blurs shorter ones.
   fileprivate static let leastStaleTime: Int64 = 1_000_000_000
 
-  /// For each scenario that records services, the run with the longest downtime of calls.
+  /// For each scenario that records services, the run that pictures show.
   private let runs: [ObjectRun]
   private let frame: ReportFrame
   /// The names of the other scenarios.
@@ -25,8 +25,8 @@ struct ServiceChart {
     let outcomes = summary.outcomes
     self.frame = frame
     runs = outcomes.indices.compactMap { index in
-      let worst = summary.table.cards[index][.callDowntime]?.worstRun ?? 0
-      guard let run = outcomes[index].runs.dropFirst(worst).first, !run.services.isEmpty else {
+      let shown = summary.shownRuns[index]
+      guard let run = outcomes[index].runs.dropFirst(shown).first, !run.services.isEmpty else {
         return nil
       }
       let name = outcomes.count > 1 ? outcomes.shortNames[index] : ""

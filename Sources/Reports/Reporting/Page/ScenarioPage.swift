@@ -14,7 +14,7 @@ struct ScenarioPage {
 
   private var outcomes: [Outcome] { report.shown }
   private var judgements: [Judgement] { report.judgements }
-  private var storyChart: StoryChart? { StoryChart(outcomes, summary.causes) }
+  private var storyChart: StoryChart? { StoryChart(summary) }
 
   // MARK: Cover
 
@@ -54,12 +54,11 @@ struct ScenarioPage {
 
   // MARK: Sections
 
-  /// The parts of each poor figure, and the figures of each region.
+  /// The parts of each poor figure.
   var story: [ReportSection] {
     [
       ReportSection(
-        "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: summary.causes)),
-      ReportSection("Results by region", in: [.html], report.regionTable),
+        "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: summary.causes))
     ]
   }
 

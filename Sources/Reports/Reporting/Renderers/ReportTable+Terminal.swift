@@ -9,7 +9,6 @@ extension ReportTable {
   /// Returns the table laid out in `width` columns. Nothing is cut to make it fit: titles and row
   /// labels wrap, and columns that still have no room continue in a second table.
   func lines(in width: Int) -> [Line] {
-    if let table = withFirstHeadingInHead { return table.lines(in: width) }
     var shown = Array(columns.indices)
     var blocks: [[Line]] = []
     while !shown.isEmpty {
@@ -31,18 +30,6 @@ extension ReportTable {
       shown = kept.count == shown.count ? [] : [0] + shown.filter { !kept.contains($0) }
     }
     return joined(blocks)
-  }
-
-  /// The table with its first row beside the titles of its columns, which saves a line; nil unless
-  /// that row is a heading, and nothing else stands there.
-  private var withFirstHeadingInHead: ReportTable? {
-    guard !hasRule, columns.first?.title == "", let first = rows.first, first[0].style == .title,
-      !first[0].text.isEmpty, first.dropFirst().allSatisfy(\.text.isEmpty)
-    else { return nil }
-    var table = self
-    (table.columns[0].title, table.columns[0].style) = (first[0].text, .title)
-    table.rows.removeFirst()
-    return table
   }
 
   /// Returns the width of each of the `kept` columns; nil if they do not fit.

@@ -6,7 +6,7 @@ import FedsimText
 struct VerdictLine {
   /// When a short verdict has the sentence.
   enum Need {
-    /// Always, with its cause or at least without.
+    /// Before any other, in this order.
     case requiredWithCause, required
     /// If there is room. One that is wanted goes before the details of others.
     case wanted, optional
@@ -20,10 +20,10 @@ struct VerdictLine {
   /// The row that it is about; nil if it is about none.
   let row: ScoreRow?
   let reason: Reason?
-  /// The clients whose figures it compares; nil if it compares none, or those of all regions.
-  let place: Labels?
-  /// The text of each form, and the form in which the sentence is shown.
-  private var texts: [String]
+  /// The period of its figure; nil if it has none.
+  let period: FaultPeriod?
+  /// The clause of each form, and the form in which the sentence is shown.
+  private let clauses: [String]
   fileprivate var form: Form = .detailed
   /// The indexes of the designs that it is about.
   var designs: [Int] = [0]
@@ -31,17 +31,22 @@ struct VerdictLine {
   var isUnended: Bool = false
   /// Whether it is a finding that no row shows, such as one about the request of a step.
   var isBeyondRows: Bool = false
+  /// Whether it says what a winner gives up, or gives a figure of designs that have no winner.
+  var isPrice: Bool = false
+  var isOfTie: Bool = false
   /// The short sentence on the winner with which it begins; empty if it has none.
   private(set) var conclusion: String = ""
+  /// Whether a colon joins it to that conclusion, so that both are one sentence.
+  fileprivate var isJoined: Bool = false
 
   init(_ row: ScoreRow?, _ claim: Statement.Claim, opening: String = "", after: Reason? = nil) {
-    (self.row, reason, place) = (row, claim.reason, claim.place)
-    func sentence(_ clause: String, _ reason: String?) -> String {
-      Self.sentence(of: opening + clause + (reason.map { claim.link + $0 } ?? ""))
+    (self.row, reason, period) = (row, claim.reason, claim.period)
+    func clause(_ statement: String, _ reason: String?) -> String {
+      opening + statement + (reason.map { claim.link + $0 } ?? "")
     }
-    texts = [
-      sentence(claim.clause, nil), sentence(claim.clause, claim.reason?.brief),
-      sentence(claim.detailedClause ?? claim.clause, claim.reason?.detailed(after: after)),
+    clauses = [
+      clause(claim.clause, nil), clause(claim.clause, claim.reason?.brief),
+      clause(claim.detailedClause ?? claim.clause, claim.reason?.detailed(after: after)),
     ]
   }
 
@@ -55,7 +60,6 @@ struct VerdictLine {
   func after(conclusion: String) -> VerdictLine {
     var line = self
     line.conclusion = Self.sentence(of: conclusion)
-    line.texts = texts.map { "\(line.conclusion) \($0)" }
     return line
   }
 
@@ -71,17 +75,29 @@ struct VerdictLine {
   /// The cause that it gives; nil if it gives none.
   var cause: Reason.Identity? { reason?.identity }
 
-  var text: String { texts[form.rawValue] }
-  var brief: String { texts[Form.withCause.rawValue] }
-  var bare: String { texts[Form.bare.rawValue] }
+  /// Whether it says what the verdict assumes or leaves out.
+  var isCondition: Bool { row == nil && need == .required }
+
+  var text: String { text(as: form) }
+  var brief: String { text(as: .withCause) }
+  var bare: String { text(as: .bare) }
+
+  private func text(as form: Form) -> String {
+    let clause = clauses[form.rawValue]
+    if isJoined { return "\(conclusion.dropLast()): \(clause)." }
+    return (conclusion.isEmpty ? "" : conclusion + " ") + Self.sentence(of: clause)
+  }
 
   fileprivate func wordCount(as form: Form?) -> Int {
-    form.map { texts[$0.rawValue].split(separator: " ").count } ?? 0
+    form.map { text(as: $0).split(separator: " ").count } ?? 0
   }
 }
 
 /// The verdict of a report.
 struct Conclusion {
+  /// The most sentences of a short verdict, apart from its conditions and unended harms.
+  static let maxSentences: Int = 3
+  /// The length beyond which it gets no further sentence that is not required, and no details.
   static let maxWords: Int = 65
   private static let maxWordsOfParagraph: Int = 80
 
@@ -126,42 +142,66 @@ struct Conclusion {
     return [.lines(paragraph)]
   }
 
-  /// Returns those of `all` that say more than a row of the table, in at most `maxWords` words.
-  /// Only what is required can take more: the first sentence and each harm that has not ended with
-  /// their causes, the users' downtime, and the prices.
+  /// Returns the findings of a short verdict: every condition and unended harm, and the most
+  /// important `maxSentences` of the others. Each has its cause, except perhaps a price.
   static func abridging(_ all: [VerdictLine]) -> [VerdictLine] {
     let findings = withoutRepetitions(all)
-    var forms: [VerdictLine.Form?] = findings.enumerated().map { index, finding in
-      if index == 0 || finding.isUnended || finding.need == .requiredWithCause { return .withCause }
-      return finding.need == .required ? .bare : nil
+    let counted = findings.indices.filter {
+      $0 == 0 || !findings[$0].isUnended && !findings[$0].isCondition
     }
-    func lengthen(_ index: Int, to form: VerdictLine.Form) {
+    var forms: [VerdictLine.Form?] = findings.indices.map {
+      counted.contains($0) ? nil : .withCause
+    }
+    func lengthen(_ index: Int, to form: VerdictLine.Form, isRequired: Bool = false) {
       var longer = forms
       longer[index] = form
       let words = zip(findings, longer).reduce(0) { $0 + $1.0.wordCount(as: $1.1) }
+      let sentences = counted.count { longer[$0] != nil }
       let isLonger = forms[index].map { $0.rawValue < form.rawValue } ?? true
-      if isLonger, words <= maxWords { forms = longer }
+      if isLonger, sentences <= maxSentences, isRequired || words <= maxWords { forms = longer }
     }
-    let preferred = findings.indices.filter { [.wanted, .required].contains(findings[$0].need) }
-    for index in preferred { lengthen(index, to: .bare) }
-    for index in preferred { lengthen(index, to: .withCause) }
+    let preferred = byImportance(counted, among: findings)
+    for index in preferred {
+      let (finding, isRequired) = (findings[index], index == 0 || findings[index].isRequired)
+      lengthen(index, to: finding.isPrice ? .bare : .withCause, isRequired: isRequired)
+    }
+    for index in preferred where forms[index] != nil { lengthen(index, to: .withCause) }
+    // The details of a sentence, which name its key, go before a later one that is optional.
     for index in findings.indices {
       lengthen(index, to: .withCause)
       lengthen(index, to: .detailed)
     }
+    let isFull = counted.count { forms[$0] != nil } == maxSentences
     return zip(findings, forms).compactMap { finding, form in
       guard let form else { return nil }
       var shortened = finding
-      shortened.form = form
+      (shortened.form, shortened.isJoined) = (form, isFull && !finding.conclusion.isEmpty)
       return shortened
     }
   }
 
-  /// Returns the first finding, and the others that are needed for more than a known cause.
+  /// Returns the `indexes` of the first finding, the first price, and the others that are wanted.
+  private static func byImportance(_ indexes: [Int], among findings: [VerdictLine]) -> [Int] {
+    let prices = indexes.filter { findings[$0].isPrice && findings[$0].isRequired }
+    func having(_ need: VerdictLine.Need) -> [Int] { indexes.filter { findings[$0].need == need } }
+    let first: [Int] = Array(indexes.prefix(1)) + prices.prefix(1) + having(.requiredWithCause)
+    return (first + prices + having(.required) + having(.wanted)).distinct
+  }
+
+  /// Returns the findings that say more than the figures on the screen: those with a cause, and
+  /// those that weigh or qualify the figures.
   private static func withoutRepetitions(_ all: [VerdictLine]) -> [VerdictLine] {
     var known: Set<Reason.Identity?> = [nil]
-    return all.enumerated().filter { index, finding in
-      known.insert(finding.cause).inserted || index == 0 || finding.need != .onlyWithNewCause
-    }.map(\.element)
+    return all.enumerated().compactMap { index, finding in
+      let hasNewCause = known.insert(finding.cause).inserted
+      let isOnlyFigure =
+        finding.row != nil && finding.reason == nil && !finding.isPrice && !finding.isUnended
+      if index == 0 {
+        let isCell = isOnlyFigure && finding.isOfTie && finding.row?.measured != nil
+        return isCell ? VerdictLine(finding.conclusion) : finding
+      }
+      let isNeeded = hasNewCause || finding.need != .onlyWithNewCause
+      return isNeeded && !isOnlyFigure ? finding : nil
+    }
   }
 }

@@ -43,10 +43,17 @@ struct ExpectationTable {
     let value: Int64?
     let verdict: String
     let style: Style
-    /// The metric, if the expectation covers the whole run and is not relative to another figure.
-    let wholeRunMetric: Metric?
+  }
 
-    var cells: [Span] { [label, actual, limit, verdict].map { Span($0, style) } }
+  /// Returns the table of `rows` for a first screen; empty if there are none.
+  static func blocks(of rows: [Row]) -> [ReportBlock] {
+    var table = ReportTable()
+    table.columns += [.number("measured", gap: 2), .text("expected", gap: 3), .text("", gap: 2)]
+    table.rows = rows.map { row in
+      [row.label, row.actual, row.limit, row.verdict].map { Span($0, row.style) }
+    }
+    table.hasRule = false
+    return rows.isEmpty ? [] : [.table(table)]
   }
 
   /// Returns the rows of a single scenario, whose metrics have the names of the rows of `card`.
@@ -70,11 +77,11 @@ struct ExpectationTable {
 
   private func row(of item: Judgement.Item, _ card: Scorecard) -> Row {
     var texts = item.figureTexts(frame.options.timeUnit, isRounded: item.verdict != .failed)
-    var (wholeRunMetric, name): (Metric?, String?) = (nil, nil)
+    var name: String?
     if case .metric(let metric, let statistic) = item.rule.subject {
-      wholeRunMetric = item.rule.window == nil && item.rule.against == nil ? metric : nil
+      let isOfWholeRun = item.rule.window == nil && item.rule.against == nil
       name = self.name(of: metric, item.rule.filter, card)
-      if wholeRunMetric != nil, item.actual != nil, [.value, .max].contains(statistic),
+      if isOfWholeRun, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
         // The metric counts an unfinished rollout as at least its deadline, which is no
@@ -87,11 +94,15 @@ struct ExpectationTable {
       label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)), actual: texts.actual,
       limit: texts.limit, value: item.actual,
       verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
-      style: item.style, wholeRunMetric: wholeRunMetric)
+      style: item.style)
   }
 
   /// Returns the name of the row of `card` that measures the same, or else that of `metric`.
   private func name(of metric: Metric, _ filter: Labels, _ card: Scorecard) -> String {
+    if metric == .downtime { return "downtime, as the recovery time (RTO)" }
+    if metric == .regionDowntime {
+      return outcomes[0].hasRecoveryStep ? metric.rawValue : Metric.downtimeName
+    }
     let downtime = [ScoreRow.callDowntime, .apiDowntime].first {
       card[$0]?.metric == metric || card[$0]?.metric == .kindDowntime && metric == .unserved
     }

@@ -125,7 +125,10 @@ package struct ScenarioReport: Exportable {
     let charts = TerminalCharts(outcomes: shown, judgements: judgements, frame: frame)
     return switch kind {
     case .latency: [.lines(LatencyOverview(summary: summary, charts: charts).lines())]
-    case .answer: summary.table.blocks(in: frame) + regionTable
+    case .answer:
+      summary.table.blocks(in: frame) + [
+        .group(TableByRegion(summary, width: frame.width).blocks(in: frame, rowLimit: nil))
+      ]
     case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
@@ -135,24 +138,6 @@ package struct ScenarioReport: Exportable {
     case .why: [.lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())]
     default: [.lines(charts.lines(kind))]
     }
-  }
-
-  /// The rows of a single scenario's scorecard that differ by region, with a column for each.
-  var regionTable: [ReportBlock] {
-    let (outcome, whole) = (shown[0], Scorecard(shown[0]))
-    let rows = ScoreRow.allCases.filter { whole[$0]?.region != nil }
-    guard !isComparison, !rows.isEmpty else { return [] }
-    var table = ReportTable(
-      "By region",
-      labels: rows.map { $0.title(namingPeriodsOf: outcome) })
-    for region in outcome.regions.prefix(24) {
-      let card = Scorecard(outcome, region: region)
-      guard rows.contains(where: { card[$0] != nil }) else { continue }
-      table.add(
-        .number(outcome.withoutProvider(region), gap: 2),
-        rows.map { row in card[row].map { row.texts(ofFigures: [$0])[0] } ?? "-" })
-    }
-    return [.table(table)]
   }
 
   /// Returns the tables of all metrics for Markdown or HTML.

@@ -13,10 +13,7 @@ extension Headline {
     found += ranking.leads.dropFirst().map { finding($0.row, $0.loser) }
     let latency = table.latencies.first(where: table.differences.contains)
     if let latency, !ranking.prices.contains(latency) {
-      // The longer sentence on several outages must not displace the usual latency.
-      let outages = ranking.leads.first.flatMap { table.cards[$0.loser][$0.row]?.outages } ?? []
-      let need: VerdictLine.Need = outages.count > 1 ? .requiredWithCause : .wanted
-      found.append(finding(latency, table.worst(in: latency), need: need))
+      found.append(finding(latency, table.worst(in: latency), need: .required))
     }
     found += ranking.winners.isEmpty ? whatIsShared : prices
     for row in table.harms {
@@ -97,7 +94,9 @@ extension Headline {
       table.isComparable.normal && table.isComparable.failures
       ? "no design is clearly better"
       : "the designs have different \(differing), so none is ranked"
-    return findingWithoutWinner?.after(conclusion: conclusion)
+    var line = findingWithoutWinner?.after(conclusion: conclusion)
+    line?.isOfTie = true
+    return line
   }
 
   private var findingWithoutWinner: VerdictLine? {
@@ -160,6 +159,7 @@ extension Headline {
       found.append(finding(row, payer, start, need: isRequired ? .required : .optional))
       periods.append(row.measured?.period)
     }
+    for index in found.indices { found[index].isPrice = true }
     return found
   }
 

@@ -8,6 +8,8 @@ struct Headline {
   let table: ScorecardTable
   let causes: [MeasuredCauses]
   let objects: ObjectFindings
+  /// Whether the figures leave out the clients of lost regions.
+  let omitsLostClients: Bool
   /// The winners of a comparison, and what they give up.
   private(set) var ranking: Ranking = .undecided
   /// The findings, the most important first. There is at least one.
@@ -21,7 +23,11 @@ struct Headline {
   var hasOnlySteps: Bool { !objects.runs.isEmpty && table.latencies.isEmpty }
 
   /// Creates the sentences about the worst harms, and about every harm that has not ended.
-  init(_ table: ScorecardTable, _ causes: [MeasuredCauses], _ objects: ObjectFindings) {
+  init(
+    _ table: ScorecardTable, _ causes: [MeasuredCauses], _ objects: ObjectFindings,
+    omitsLostClients: Bool
+  ) {
+    self.omitsLostClients = omitsLostClients
     (self.table, self.causes, self.objects) = (table, causes, objects)
     if causes.count > 1, !hasOnlySteps, table.isComparable.normal, table.isComparable.failures {
       ranking = Ranking(table)
@@ -38,6 +44,7 @@ struct Headline {
           clauses.isEmpty ? "no request ended in the measured time" : clauses.removeFirst())
       ]
     }
+    if omitsLostClients { clauses.append("the clients in a lost region decide no winner") }
     context = (clauses + observations).map { $0.capitalizedFirst + "." }
   }
 
@@ -145,8 +152,9 @@ struct Headline {
     let scope = table.cards.count > 1 ? " in any of the designs" : ""
     if figures[0].count == table.cards.count { return ["none of the users' calls fails\(scope)"] }
     let target = table.cards.allSatisfy(\.lostClusters.isEmpty) ? "" : " to a remaining cluster"
+    let origin = omitsLostClients ? " from a remaining region" : ""
     return figures[1].count == table.cards.count && figures.joined().allSatisfy { $0 == 0 }
-      ? ["no request\(target) fails\(scope)"] : []
+      ? ["no request\(origin)\(target) fails\(scope)"] : []
   }
 
   /// A clause on the faults that all designs share, or one for each design.

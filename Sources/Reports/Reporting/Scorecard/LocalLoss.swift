@@ -14,6 +14,9 @@ struct LocalLoss {
   /// The weighted difference, on the scale of `Scorecard.severity(of:)`.
   let severity: Double
 
+  /// The difference between the two figures.
+  var size: Int64 { (own.value ?? 0) &- (best.value ?? 0) }
+
   /// Whether an election has placed a leader, with too few seeds to show its other outcomes.
   var couldBeLuck: Bool { [own, best].contains { $0.hasRandomLeader && $0.bySeed.count < 5 } }
 }

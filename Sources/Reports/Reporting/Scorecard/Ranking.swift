@@ -37,7 +37,7 @@ struct Ranking {
     // The most serious difference can be in a row in which the worst regions tie.
     let largestGap = weighty.first.map(table.gap) ?? 0
     if let loss = losses.first, loss.severity > largestGap, table.best(in: loss.row).isEmpty {
-      breakTie(among: &remaining, by: losses.filter { $0.row == loss.row })
+      breakTie(among: &remaining, by: losses.filter { $0.row == loss.row }, in: table)
     }
     // The designs that win the first row are told apart by the next row in which they differ.
     // Money is the price of a design, and decides only if nothing else does.
@@ -64,9 +64,17 @@ struct Ranking {
 
   /// Decides between `designs` by their `losses` in one row. A design is beaten if another is
   /// clearly faster for some clients, and slower for none.
-  private mutating func breakTie(among designs: inout [Int], by losses: [LocalLoss]) {
+  private mutating func breakTie(
+    among designs: inout [Int], by losses: [LocalLoss], in table: ScorecardTable
+  ) {
     let oneSided = losses.filter { loss in
-      !loss.couldBeLuck && !losses.contains { $0.design == loss.rival && $0.rival == loss.design }
+      // Half as large a loss of the rival elsewhere counts even if the seeds do not confirm it.
+      let reverse = table.pairs(of: loss.rival, and: loss.design, in: loss.row)
+      return !loss.couldBeLuck
+        && !losses.contains { $0.design == loss.rival && $0.rival == loss.design }
+        && !reverse.contains {
+          loss.row.isClearlyWorse($0.own.value ?? 0, than: $0.best.value, spread: loss.size / 2)
+        }
     }
     let unbeaten = designs.filter { design in !oneSided.contains { $0.design == design } }
     guard let first = oneSided.first, !unbeaten.isEmpty else { return }

@@ -47,14 +47,35 @@ extension ScoreRow {
     }
   }
 
-  /// Returns the title for a table without headings, with `clients` after the name of what is
-  /// measured. If `outcome` has a fault, the title ends with the period that the row covers.
-  func title(of clients: String = "", namingPeriodsOf outcome: Outcome?) -> String {
-    let name = measured?.quantity.noun ?? String(title.prefix { $0 != "," })
-    let statistic = measured.map { ", \($0.statisticName)" } ?? String(title.dropFirst(name.count))
+  /// Returns the lowest and the highest seed of a total, as in "20 to 28 s"; nil if they look the
+  /// same, and for a percentile, which pools the seeds.
+  func range(of figure: ScoreFigure) -> String? {
+    guard figure.value != nil, figure.statistic.partsPerMillion == nil else { return nil }
+    return figure.bySeed.compactMap(\.self).range.flatMap(text(ofRange:))
+  }
+
+  /// Returns `values` as in "20 to 28 s"; nil if their ends look the same.
+  func text(ofRange values: ClosedRange<Int64>) -> String? {
+    let (low, high) = (values.lowerBound, values.upperBound)
+    guard text(of: low) != text(of: high) else { return nil }
+    if unit == .nanoseconds { return PlainNumber.range(low, high) }
+    let start = low == 0 ? "0" : text(of: low)
+    return "\(start.last == "%" ? String(start.dropLast()) : start) to \(text(of: high))"
+  }
+
+  /// Returns `figure` for a first screen, as a range if it differs between seeds.
+  func textWithRange(of figure: ScoreFigure) -> String {
+    let range = range(of: figure).map { $0 + (figure.isUnrecovered ? ", ongoing" : "") }
+    return range ?? texts(ofFigures: [figure], as: .compactCell)[0]
+  }
+
+  /// Returns the title for a table without headings. If `outcome` has a fault, it ends with the
+  /// period that the row covers.
+  func title(namingPeriodsOf outcome: Outcome?) -> String {
+    let name = measured.map { "\($0.quantity.noun), \($0.statisticName)" } ?? title
     let period = measured?.period ?? (self == .traffic ? .normal : nil)
-    guard let period, let outcome, outcome.isDisturbed else { return name + clients + statistic }
-    return "\(name)\(clients)\(statistic) \(PeriodWords(outcome).label(of: period))"
+    guard let period, let outcome, outcome.isDisturbed else { return name }
+    return "\(name) \(PeriodWords(outcome).label(of: period))"
   }
 
   /// Returns one value in the unit that suits it.

@@ -148,7 +148,8 @@ package struct ScorecardTable {
         table.rows.append([Span(failureTitle, .title)] + cards.map { _ in Span("") })
         places.append(cards.map { _ in "" })
       }
-      let (figures, best) = (cards.map { $0[row] }, best(in: row))
+      let isShare = ScoreRow.sharesOfFailedRequests.contains(row)
+      let (figures, best) = (cards.map { isShare ? $0.stated(row) : $0[row] }, best(in: row))
       let texts = row.texts(ofFigures: figures, as: isCompact ? .compactCell : .cell)
       // A design without copies has no lag to simulate.
       let missing = row.isLag ? "-" : "not simulated"

@@ -13,8 +13,6 @@ package struct Statement {
     var link: String = ", "
     /// The clause with the two figures behind its ratio; nil if it has no ratio.
     var detailedClause: String?
-    /// The clients whose figures it compares, which a table beside it must show.
-    var place: Labels?
     /// The period of its figure.
     var period: FaultPeriod?
     /// Whether the clause names its design, which a comparison otherwise puts before it.
@@ -138,7 +136,7 @@ package struct Statement {
     var claim = Claim(
       clause: clause(own, contrast: " (against \(other))"),
       reason: hasOwnCause ? causes.reason(for: row, figure) : causes.reason(for: row),
-      place: figure.isEverywhere ? nil : figure.place, namesDesign: namesDesign)
+      period: figure.period, namesDesign: namesDesign)
     // The ratio is that of the rounded figures, so that a reader can check it.
     guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,
       let high = ParsedQuantity(own)?.value, let low = ParsedQuantity(other)?.value, low > 0,
@@ -178,11 +176,11 @@ package struct Statement {
     else {
       return Claim(
         clause: clause(row, figure, scope(of: row, figure)),
-        reason: causes.reason(for: row, figure), place: figure.place,
+        reason: causes.reason(for: row, figure),
         namesDesign: subject(of: row, figure) != nil)
     }
     return Claim(
-      clause: clause(about: outage, isLocal: true), reason: reason(for: outage), place: figure.place
+      clause: clause(about: outage, isLocal: true), reason: reason(for: outage)
     )
   }
 
@@ -253,6 +251,7 @@ package struct Statement {
       figure, value: row.text(of: figure.value), region: figure.region.map(shortName), in: outcome)
     phrasing.scope = scope
     phrasing.scope.design = subject(of: row, figure)
+    phrasing.scope.variesBySeed = !figure.isUnrecovered && row.range(of: figure) != nil
     if figure.outages.count > 1, let longest = figure.outages.map(\.length).max(),
       longest < figure.value ?? 0
     {

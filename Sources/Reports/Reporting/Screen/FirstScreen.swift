@@ -7,12 +7,17 @@ import FedsimText
 package struct FirstScreen {
   /// The height beyond which a screen gets only its essential parts.
   package static let maxLines: Int = 40
+  /// The most lines that it gets beyond those, one for each row of its table after the sixth.
+  static let maxLinesForRows: Int = 8
 
   let verdict: Conclusion
   let report: ScenarioReport
   let summary: ReportSummary
   let frame: ReportFrame
-  let table: ScreenTable
+  let table: TableByRegion
+  let list: FigureList
+  private let designs: [ScreenColumn]
+  private let parts: [ScreenColumn]
   private let checks: ExpectationTable
   let story: StoryChart?
   let objects: ObjectChart
@@ -22,12 +27,17 @@ package struct FirstScreen {
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
     (self.report, self.summary, self.frame) = (report, summary, frame)
     verdict = summary.verdict(isBrief: true)
-    table = ScreenTable(summary, findings: verdict.findings)
+    // Markdown and the web page have the columns that a pipe gets.
+    table = TableByRegion(summary, width: frame.format == .terminal ? frame.width : 80)
+    list = FigureList(summary, beside: table)
+    (designs, parts) = (
+      ScreenColumn.designs(summary.headline.causes), ScreenColumn.parts(of: summary)
+    )
     checks = ExpectationTable(outcomes: report.shown, judgements: report.judgements, frame: frame)
     (objects, requests) = (ObjectChart(summary.objects, frame), RequestTable(summary.objects))
     services = ServiceChart(summary, frame)
     // The strips of named objects already show how long replication takes.
-    let chart = StoryChart(report.shown, summary.causes)
+    let chart = StoryChart(summary)
     story = chart?.topic == .delay(.syncLag) && !summary.objects.isEmpty ? nil : chart
   }
 
@@ -36,7 +46,7 @@ package struct FirstScreen {
   private var isAboutSlowdown: Bool {
     // The story leaves out an outage that all designs share.
     [.latency, .delay(.watchDelay)].contains(story?.topic)
-      && !ScoreRow.downtimes.contains { $0 == summary.table.harms.first }
+      && !ScoreRow.downtimes.contains { $0 == summary.headline.table.harms.first }
   }
 
   var expectations: [ExpectationTable.Row] {
@@ -48,15 +58,15 @@ package struct FirstScreen {
 
   /// The diagram and the tables for a web page or Markdown.
   var figures: [ReportBlock] {
-    let rows = Array(table.rows.prefix(max(8, table.essentialCount)))
-    return waits(hasTitle: true) + ReportBlock.paragraphs([stages, call]) + write
-      + table.blocks(of: rows, expectations: expectations)
+    waits(hasTitle: true) + ReportBlock.paragraphs([stages, call]) + write + table.blocks(in: frame)
+      + list.blocks(of: Array(list.items.indices), in: frame)
+      + ExpectationTable.blocks(of: expectations)
   }
 
   /// The first latency in which designs differ, or one that a fault raises and no story shows.
   var latency: LatencyStrips? {
     guard report.isComparison || !isAboutSlowdown else { return nil }
-    let all = summary.table
+    let all = summary.headline.table
     let slowed = all.harms.filter {
       story == nil && $0.isOfDisturbedPeriod && $0.unit == .nanoseconds
         && (summary.objects.isEmpty || !$0.isLag)
@@ -67,13 +77,13 @@ package struct FirstScreen {
       return !report.isComparison
         || bounds.contains { low in bounds.contains { row.isClearlyWorse($0, than: low) } }
     }
-    return row.map(table.latencyStrips)
+    return row.map { LatencyStrips(of: $0, designs: designs, parts: parts) }
   }
 
   /// The diagram of the slowest write that distance explains.
   var write: [ReportBlock] {
     guard !isAboutSlowdown else { return [] }
-    let columns = table.columns.first?.label == .cluster ? table.columns : table.designs
+    let columns = parts.first?.label == .cluster ? parts : designs
     let slowest = columns.sorted {
       $0.card[.writeMedian]?.value ?? 0 > $1.card[.writeMedian]?.value ?? 0
     }
@@ -81,7 +91,9 @@ package struct FirstScreen {
       guard let path = AverageWrite(column.outcome, column.card) else { continue }
       let period =
         column.outcome.isDisturbed ? " \(PeriodWords(column.outcome).label(of: .normal))" : ""
-      let isSlow = column.card[.writeMedian]?.value ?? 0 > MeasuredCauses.slowLatency
+      let isAsSlowAsOthers = report.isComparison && summary.table.lowest(in: .writeMedian).isEmpty
+      let median = column.card[.writeMedian]?.value ?? 0
+      let isSlow = median > MeasuredCauses.slowLatency && !isAsSlowAsOthers
       let subject = column.name.isEmpty ? "writes are" : "\(column.name) is"
       let owner = column.name.isEmpty ? "" : " in \(column.name)"
       let topic = isSlow ? "Why \(subject) slow" : "Where the time goes\(owner)"

@@ -9,6 +9,13 @@ struct LatencyStrips {
   let row: ScoreRow
   let columns: [ScreenColumn]
 
+  /// Creates a strip for each of the `parts` if they have their own share of the latency, and else
+  /// for each of the `designs`.
+  init(of row: ScoreRow, designs: [ScreenColumn], parts: [ScreenColumn]) {
+    self.row = row
+    columns = parts.first?.divides(designs[0].card[row]?.metric) == true ? parts : designs
+  }
+
   /// Returns the title, the strips and their axis, which `isCompact` puts on a single line.
   func lines(in frame: ReportFrame, isCompact: Bool = false) -> [Line] {
     // A design keeps its color where an earlier one has no such latency.

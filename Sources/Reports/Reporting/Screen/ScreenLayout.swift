@@ -8,13 +8,23 @@ struct ScreenLayout {
   /// stands for the first ones of its kind.
   private enum Part: Equatable {
     case question, object, request, latency, call, write, story, discovery, faults, stages
-    case expectation, note
-    case row(Int)
+    case expectation, note, waits, traceHint
+    /// The rows of the table by region beyond each design's best and worst, and a later block.
+    case allRows
+    case block(Int)
+    case item(Int)
     case finding(Int)
+
+    var isIndexed: Bool {
+      switch self {
+      case .block, .item, .finding: true
+      default: false
+      }
+    }
   }
 
-  /// The height beyond which a screen gets no lesser rows and notes.
-  private static let usualLines: Int = 35
+  /// The number of a screen's last lines that go to no lesser figures and notes.
+  private static let reservedLines: Int = 5
   /// The number of steps' requests that a pipe gets even if the screen is too long.
   private static let leastRequests: Int = 3
 
@@ -34,6 +44,7 @@ struct ScreenLayout {
   private let warnings: [String]
   private let notes: [String]
   private let failures: [Line]
+  /// The command that traces an outage, if there is one, and then the exit code.
   private let ending: [ReportBlock]
 
   private var frame: ReportFrame { screen.frame }
@@ -69,31 +80,45 @@ struct ScreenLayout {
 
   /// The essential parts, and as many others as fit, in the order of their importance.
   private var partsForPipe: [Part] {
-    let table = screen.table
-    var parts: [Part] = [.question, .object, .call, .discovery, .faults, .finding(0)]
+    var parts: [Part] = [.question, .object, .call, .discovery, .faults, .allRows, .waits]
+    parts += [.traceHint] + findings.indices.map(Part.finding) + items(.essential)
     parts += Array(repeating: .request, count: Self.leastRequests)
     parts += summary.samplingWarnings.map { _ in .note }
-    parts += (0..<table.essentialCount).map(Part.row)
 
-    let furtherRows = table.rows.indices.dropFirst(table.essentialCount)
-    var main: [Part] = findings.indices.dropFirst().map(Part.finding) + furtherObjectsAndRequests
-    main += furtherRows.filter(isUsedByVerdict).map(Part.row)
+    // The latency chart is the picture of a comparison that turns on a latency.
+    var main: [Part] = (comparesLatency ? [.latency] : []) + furtherObjectsAndRequests
     main += expectations.prefix(FirstScreen.maxLines).map { _ in .expectation }
-    main += [.story, .write] + (warnings.count > summary.samplingWarnings.count ? [.note] : [])
-    let notable = furtherRows.prefix(min(3, table.notableCount)).map(Part.row)
-    let others = furtherRows.dropFirst(notable.count).prefix(5).map(Part.row)
-    var lesser: [Part] = others.prefix(3) + [.note] + others.dropFirst(3) + [.note, .note]
+    let figures = blocks(in: .fault) + items(.major)
+    main += [.story] + (figures + blocks(in: .after) + items(.minor)).filter(isUsedByVerdict)
+    main += (comparesLatency ? [.write] : []) + figures + (comparesLatency ? [] : [.write])
+    main += warnings.count > summary.samplingWarnings.count ? [.note] : []
+    var lesser: [Part] = [.note] + items(.minor) + [.note, .note]
     if isComparison {
-      // A comparison has a strip for each design, so it is long without further rows and panels.
-      main.append(.latency)
-      lesser = notable.prefix(1) + [.story] + notable.dropFirst() + lesser
+      // A comparison has a strip for each design, so it is long without further panels.
+      main += comparesLatency ? [] : [.latency]
+      lesser.insert(.story, at: 0)
     } else {
-      main += notable + [.story, .stages, .latency]
+      main += [.story, .stages, .latency]
     }
+    main += blocks(in: .after)
     // A narrow terminal needs more lines for the same text.
     let width = min(80, frame.width)
-    parts = adding(main, to: parts, within: FirstScreen.maxLines * 80 / width)
-    return adding(lesser, to: parts, within: Self.usualLines * 80 / width)
+    let rowCount = screen.table.blocks.flatMap(\.rows).count
+    let limit = FirstScreen.maxLines + min(max(0, rowCount - 6), FirstScreen.maxLinesForRows)
+    parts = adding(main, to: parts, within: limit * 80 / width)
+    return adding(lesser, to: parts, within: (limit - Self.reservedLines) * 80 / width)
+  }
+
+  private func items(_ weight: FigureList.Item.Weight) -> [Part] {
+    screen.list.items.indices.filter { screen.list.items[$0].weight == weight }.map(Part.item)
+  }
+
+  private func blocks(in phase: RunPhase) -> [Part] {
+    screen.table.blocks.indices.filter { screen.table.blocks[$0].phase == phase }.map(Part.block)
+  }
+
+  private var comparesLatency: Bool {
+    isComparison && !strips.isEmpty && findings.contains { $0.row == latency?.row }
   }
 
   /// Returns `parts` with each of the `candidates` that keeps the screen within `limit` lines.
@@ -101,6 +126,7 @@ struct ScreenLayout {
     _ candidates: [Part], to parts: [Part], within limit: Int, isShortened: Bool = false
   ) -> [Part] {
     candidates.reduce(parts) { parts, candidate in
+      if candidate.isIndexed, parts.contains(candidate) { return parts }
       let longer = parts + [candidate]
       let height = frame.height(of: blocks(of: longer, isShortened: isShortened))
       return height <= limit ? longer : parts
@@ -115,8 +141,8 @@ struct ScreenLayout {
     }
   }
 
-  /// Returns those of `all` that fit into `limit` lines. The main picture, the required sentences
-  /// of the verdict and the notes on what it assumes are kept even if they do not fit.
+  /// Returns those of `all` that fit into `limit` lines. The main picture, the shortest table, the
+  /// required sentences of the verdict and the notes on what it assumes are always kept.
   private func shortening(_ all: [Part], to limit: Int) -> [Part] {
     var parts: [Part] = findings.indices.filter { $0 == 0 || findings[$0].isRequired }
       .map(Part.finding)
@@ -129,9 +155,8 @@ struct ScreenLayout {
 
   /// Returns the picture of what the scenario's steps or the verdict are about, if there is one.
   private func mainPicture(among parts: [Part]) -> Part? {
-    let comparesLatency = isComparison && findings.contains { $0.row == latency?.row }
     let pictures: [(part: Part, isSuitable: Bool)] = [
-      (.object, !summary.objects.isEmpty), (.latency, comparesLatency && !strips.isEmpty),
+      (.object, !summary.objects.isEmpty), (.latency, comparesLatency),
       (.story, !charts[1].isEmpty), (.discovery, !discovery.isEmpty), (.latency, !strips.isEmpty),
       (.write, !write.isEmpty),
     ]
@@ -141,22 +166,31 @@ struct ScreenLayout {
   /// Returns the rank of `part` in a low terminal, where the highest gets its lines first.
   private func urgency(of part: Part) -> Int {
     switch part {
-    case .finding: 6
-    case .row(let index) where isUsedByVerdict(index): 5
+    case .finding, .traceHint: 6
+    case .allRows: 7
+    case .item(let index) where screen.list.items[index].weight == .essential: 5
+    case .item where isUsedByVerdict(part), .block where isUsedByVerdict(part): 5
     // The answers to the steps mean little without the question.
     case .question where screen.requests.count > 0: 6
     case .request: 5
-    case .question, .faults: 4
+    case .question, .faults, .waits: 4
     case .expectation, .story, .discovery, .object: 3
     case .write, .latency: 2
     default: 1
     }
   }
 
-  private func isUsedByVerdict(_ index: Int) -> Bool {
-    guard let source = screen.table.rows[index].source else { return false }
-    // The sentence on the usual lag also gives the longest.
-    return findings.contains { $0.row == source || $0.row == .lagMedian && source == .lagLongest }
+  private func isUsedByVerdict(_ part: Part) -> Bool {
+    findings.contains { finding in
+      switch part {
+      case .item(let index): finding.row != nil && finding.row == screen.list.items[index].row
+      case .block(let index):
+        screen.table.blocks[index].rows.flatMap(\.figures).compactMap(\.self).contains {
+          $0.phase == finding.row?.measured?.period ?? .fault && $0.belongs(to: finding.period)
+        }
+      default: false
+      }
+    }
   }
 
   private func blocks(of parts: [Part], isShortened: Bool) -> [ReportBlock] {
@@ -173,7 +207,9 @@ struct ScreenLayout {
     let lastLines = ReportBlock.lines(screen.lastLines(isShortened: isShortened))
     var all: [ReportBlock] = [.paragraph(question ?? "")] + steps + pictures(of: parts)
     all += tables.dropLast() + [.group(tables.suffix(1) + remarks + [.lines(failures)])]
-    let sentences = verdict.briefBlocks(in: frame, waits: screen.leadsWithWaits ? waits : [])
+    let listsWaits = screen.leadsWithWaits && parts.contains(.waits)
+    let sentences = verdict.briefBlocks(in: frame, waits: listsWaits ? waits : [])
+    let ending = parts.contains(.traceHint) ? ending : ending.suffix(1)
     return all + [.group(sentences + [lastLines] + ending)]
   }
 
@@ -203,16 +239,14 @@ struct ScreenLayout {
     return screen.story?.topic.isOutage == false ? harm + usual : usual + harm
   }
 
+  /// Returns the table by region with its list, and the table of expectations.
   private func tables(of parts: [Part]) -> [ReportBlock] {
-    let all = screen.table.rows
-    var rows = all.indices.filter { parts.contains(.row($0)) }.map { all[$0] }
-    // The strips of a single scenario give its medians, but a harm always keeps its row.
-    if parts.contains(.latency), !strips.isEmpty, !isComparison, let drawn = latency?.row,
-      drawn.isNormal, !summary.table.cards[0].showsHarm(drawn)
-    {
-      rows.removeAll { $0.source == drawn }
-    }
+    let later = screen.table.blocks.indices.filter { parts.contains(.block($0)) }
+    let listed = screen.list.items.indices.filter { parts.contains(.item($0)) }
+    let limit = parts.contains(.allRows) ? TableByRegion.usualRows : TableByRegion.fewestRows
+    let byRegion = screen.table.blocks(in: frame, rowLimit: limit, later: later)
     let checked = expectations.prefix(parts.count { $0 == .expectation })
-    return screen.table.blocks(of: rows, expectations: Array(checked))
+    return [.group(byRegion + screen.list.blocks(of: listed, in: frame))]
+      + ExpectationTable.blocks(of: Array(checked))
   }
 }

@@ -2,7 +2,7 @@ import FedsimResults
 import FedsimScorecards
 import FedsimText
 
-/// The command that traces the worst outage of a report, with the seed that its chart shows, or
+/// The command that traces the worst outage of a report, in its worst seed, or
 /// one of the requests whose harm has no known cause.
 struct TraceHint {
   /// The words before the command on a terminal.
@@ -14,13 +14,14 @@ struct TraceHint {
 
   /// Fails if there is nothing to trace, or if it is not known how to name its scenario.
   init?(_ summary: ReportSummary, _ options: ReportOptions) {
-    for (causes, arguments) in zip(summary.causes, options.scenarioArguments) {
+    for (causes, arguments) in zip(summary.headline.causes, options.scenarioArguments) {
       guard let request = causes.optionsForUnexplainedRequest else { continue }
       words = ["fedsim trace"] + arguments + request
       lead = "This command follows one of the affected requests:"
       return
     }
-    let outages = zip(summary.causes, options.scenarioArguments).compactMap { causes, arguments in
+    let outages = zip(summary.headline.causes, options.scenarioArguments).compactMap {
+      causes, arguments in
       causes.card.firstOutage.map {
         (causes: causes, arguments: arguments, severity: causes.card.severity(of: $0))
       }
@@ -30,7 +31,8 @@ struct TraceHint {
     }
     words =
       ["fedsim trace"] + arguments + [
-        "--follow outage", "--seed \(causes.outcome.runs[causes.card.shownRun].seed)",
+        "--follow outage",
+        "--seed \(causes.outcome.runs[causes.card.leadingFigure?.worstRun ?? 0].seed)",
       ]
   }
 
@@ -108,6 +110,13 @@ extension Scorecard {
     harms.first { OutageAccount.Harm.Kind(rawValue: $0.rawValue) != nil }
   }
 
-  /// The index of the run that the charts show.
-  var shownRun: Int { (firstOutage ?? harms.first).flatMap { stated($0)?.worstRun } ?? 0 }
+  /// The figure of the first outage, or else of the worst harm.
+  fileprivate var leadingFigure: ScoreFigure? { (firstOutage ?? harms.first).flatMap(stated) }
+
+  /// The index of the first run in which that figure has its median; 0 without any harm.
+  var typicalRun: Int {
+    let values = leadingFigure?.bySeed ?? []
+    let sorted = values.compactMap(\.self).sorted()
+    return sorted.isEmpty ? 0 : values.firstIndex(of: sorted[sorted.count / 2]) ?? 0
+  }
 }

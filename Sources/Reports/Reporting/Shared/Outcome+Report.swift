@@ -92,11 +92,15 @@ extension Outcome {
   /// Returns the time in `run` at which the warm-up ended, in nanoseconds.
   func measurementStart(of run: SeedResult) -> Int64 { run.measuredFrom ?? warmup }
 
-  /// Returns the run that charts over time show: the worst seed of the first failed expectation,
-  /// or else the first run.
-  func chartedRun(_ judgement: Judgement?) -> SeedResult? {
+  /// Returns the index of the worst run of the first failed expectation; nil if none has failed.
+  func failedRun(_ judgement: Judgement?) -> Int? {
     let worst = judgement?.items.first { $0.verdict == .failed && $0.worstSeed != nil }?.worstSeed
-    return runs.first { $0.seed == worst } ?? runs.first
+    return runs.firstIndex { $0.seed == worst }
+  }
+
+  /// Returns the run that charts over time show: that of a failed expectation, or a typical one.
+  func chartedRun(_ judgement: Judgement?) -> SeedResult? {
+    runs.count > 1 ? runs[failedRun(judgement) ?? Scorecard(self).typicalRun] : runs.first
   }
 }
 

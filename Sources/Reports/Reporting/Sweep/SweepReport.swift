@@ -83,7 +83,8 @@ package struct SweepReport: Exportable, Sendable {
 
   /// Returns the measures that `--find` and `--metric` ask for, that of the search first.
   private func requestedMeasures(_ options: ReportOptions) -> [Measure] {
-    let named = options.metrics.map { Measure.columns($0, points.map(\.outcome)) } ?? []
+    let named =
+      Measure.requested(by: options).map { Measure.columns($0, points.map(\.outcome)) } ?? []
     guard let rule, case .metric(let metric, let statistic) = rule.subject else { return named }
     let searched = Measure.number(metric, statistic, rule.filter)
     return [searched] + named.filter { !$0.isSame(as: searched) }

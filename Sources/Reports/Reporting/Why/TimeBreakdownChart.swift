@@ -86,11 +86,11 @@ struct TimeBreakdownChart {
     guard !columns.isEmpty else { return [] }
     let table = LatencyComponentTable(columns: columns, frame: frame, isOneWay: operation == .watch)
     return table.lines(caption: "Components of the mean \(metricTitle(operation)), all regions")
-      + meanLatencyByRegionTable(operation)
+      + meanLatencyByTableByRegion(operation)
   }
 
   /// Returns a table of the mean latency and its largest component, by client region and scenario.
-  private func meanLatencyByRegionTable(_ operation: Attribution.Operation) -> [Line] {
+  private func meanLatencyByTableByRegion(_ operation: Attribution.Operation) -> [Line] {
     let splits = outcomes.map { WhySplit.all(of: $0, operation) }
     let names = splits.joined().map(\.region).distinct
     guard names.count > 1 else { return [] }

@@ -49,7 +49,7 @@ package struct TopologyReport: Exportable, Sendable {
     let pictures = [
       ReportSection(
         "The worst outage of \(layouts[0].name)", in: [.html],
-        StoryChart(worst, ReportSummary(worst).causes)?.pageCharts ?? []),
+        StoryChart(ReportSummary(worst))?.pageCharts ?? []),
       ReportSection("Trade-off between latency and recovery", in: [.html], tradeOffChart),
       ReportSection(
         "Map of \(layouts[0].name)", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
