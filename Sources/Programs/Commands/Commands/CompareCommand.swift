@@ -223,7 +223,8 @@ struct CompareCommand: Subcommand {
     func options(_ isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
       (options.charts, options.by) = (shared.charts, shared.by)
-      (options.noisePercent, options.metrics) = (own.noisePercent, own.metrics)
+      options.noisePercent = own.noisePercent
+      own.metrics?.apply(to: &options, for: comparison.outcomes)
       options.pricePerGigabyte = own.pricePerGigabyte
       options.prices = own.prices
       options.scenarioArguments = contenders.map {
@@ -237,6 +238,7 @@ struct CompareCommand: Subcommand {
       comparison.rendered(as: format, options(isFile))
     }
     context.warnOfResults(comparison.outcomes, comparison.judgements)
+    own.metrics?.warnIfUnmeasured(in: comparison.outcomes, context)
     for warning in comparison.findings.compactMap(\.warning) { context.warn(warning) }
     let measured = comparison.evaluated
     try context.write(shared.exports, measured) { render($0, true) }

@@ -20,12 +20,13 @@ struct CompareOptions: Sendable {
     "Seeds to simulate each scenario with. (default: the seeds of the first saved result, or "
       + "\(defaultSeeds.text))",
     read: SeedRange.read)
-  static let metric = ValueOption<[Metric]>(
+  static let metric = ValueOption<[RequestedMetric]>(
     "--metric <list>",
-    "Comma-separated metrics to show. (default: chosen from the results)",
+    "Comma-separated metrics to show, such as 'write,sync max,downtime'. (default: chosen from the "
+      + "results)",
     words: Metric.allCases.map(\.rawValue)
   ) { text throws(BadValue) in
-    try readList(text, MetricReference.readMetric)
+    try readList(text, RequestedMetric.read)
   }
   static let chart = SimulationOptions.chart(
     ChartKind.allCases.filter { $0 != .summary })
@@ -62,7 +63,7 @@ struct CompareOptions: Sendable {
   var variants: [[(path: String, value: String)]] = []
   var baseline: String?
   var seeds: SeedRange?
-  var metrics: [Metric]?
+  var metrics: [RequestedMetric]?
   var noisePercent: Int
   var pricePerGigabyte: Int64?
   var prices: InfrastructurePrices

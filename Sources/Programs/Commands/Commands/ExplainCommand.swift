@@ -57,7 +57,7 @@ package struct ExplainCommand: Subcommand {
           + "'-' for stdin."
       )
     ],
-    count: 1...1,
+    count: 1...2,
     options: [
       node.spec, around.spec, limit.spec, object.spec, RunCommand.seed.spec, SharedOptions.set.spec,
     ],
@@ -74,7 +74,11 @@ package struct ExplainCommand: Subcommand {
   private let overrides: [String]
 
   package init(_ parsed: ParsedArguments) throws(UsageError) {
-    path = parsed.positional[0]
+    // Only a metric with its statistic, such as "sync max", is a name of two words.
+    path = parsed.positional.joined(separator: " ")
+    if parsed.positional.count > 1, (try? MetricReference.read(path)) == nil {
+      throw parsed.error("Unexpected argument '\(parsed.positional[1])'.")
+    }
     limit = try parsed.last(Self.limit) ?? 40
     object = try parsed.last(Self.object)
     seed = try parsed.last(RunCommand.seed)

@@ -59,7 +59,7 @@ struct SweepCommand: Subcommand {
   private let rule: String?
   private let seeds: SeedRange
   private let overrides: [String]
-  private let metrics: [Metric]?
+  private let metrics: [RequestedMetric]?
   private let pagePath: String?
   private let outputs: OutputPlan
   private let jobs: Int
@@ -128,13 +128,14 @@ struct SweepCommand: Subcommand {
             ? " unless they are kept" : "; --keep <folder> lets you resume after an interruption"))
     }
     let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)
+    let outcomes = report.points.map(\.outcome)
+    if !report.isInterrupted { metrics?.warnIfUnmeasured(in: outcomes, context) }
     func reportOptions(isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
-      options.metrics = metrics
+      metrics?.apply(to: &options, for: outcomes)
       return options
     }
     try report.writePage(to: pagePath, reportOptions(isFile: true))
-    let outcomes = report.points.map(\.outcome)
     let measured = EvaluatedOutcomes(outcomes, outcomes.map { Judgement($0) })
     try context.publish(measured) { report.document($0, reportOptions(isFile: $1)) }
     return report.isInterrupted ? .interrupted : .done
@@ -149,7 +150,8 @@ struct SweepCommand: Subcommand {
       designs.append(
         SweepPlanBuilder(
           design: designs.count, source: source, bytes: try source.bytes(in: context.terminal),
-          overrides: overrides, variations: variations, rule: rule, metrics: metrics ?? [],
+          overrides: overrides, variations: variations, rule: rule,
+          metrics: metrics?.map(\.metric) ?? [],
           context: context))
     }
     guard designs.count > 1 else { return designs }

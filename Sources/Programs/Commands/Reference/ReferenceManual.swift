@@ -43,6 +43,10 @@ enum ReferenceManual {
   /// Returns the entries called `name`, ignoring case and indexes, or else those whose name ends in
   /// it: `groups.0.heartbeat` and `heartbeat` both find `groups.heartbeat`.
   static func entries(named name: String) -> [ReferenceEntry] {
+    let meant = metricsOfHeading(name).flatMap { metric in
+      metrics.filter { $0.name == metric.rawValue }
+    }
+    guard meant.isEmpty else { return meant }
     let parts = name.lowercased().split { ".[]".contains($0) }
     let wanted = parts.filter { $0 != "*" && Int($0) == nil }.joined(separator: ".")
     func entries(where matches: (String) -> Bool) -> [ReferenceEntry] {
@@ -52,6 +56,15 @@ enum ReferenceManual {
     let own = all.filter { $0.name.lowercased() == wanted }
     return [own, exact].first { !$0.isEmpty }
       ?? entries { !wanted.isEmpty && ".\($0)".hasSuffix(".\(wanted)") }
+  }
+
+  /// Returns the metrics that a heading of the table by region can mean, such as "sync max".
+  private static func metricsOfHeading(_ name: String) -> [Metric] {
+    if name == Metric.downtimeName { return [.regionDowntime, .downtime] }
+    guard Metric.named(name) == nil, !all.contains(where: { $0.name.hasSuffix(name) }),
+      let reference = try? MetricReference.read(name)
+    else { return [] }
+    return [reference.metric]
   }
 
   private static func entries(of object: SchemaObject, below path: String) -> [ReferenceEntry] {

@@ -14,7 +14,7 @@ struct FailOnFinding: Sendable {
     self.rule = rule
     self.outcome = outcome
     isStrict = outcome.hasStrictLimits || baseline.hasStrictLimits
-    let (metric, statistic) = (rule.reference.metric, rule.reference.statistic)
+    let (metric, statistic) = (rule.metric(in: [outcome, baseline]), rule.reference.statistic)
     result = RegressionJudge(metric, statistic, tolerance: rule.tolerance)
       .judge(outcome, against: baseline)
   }

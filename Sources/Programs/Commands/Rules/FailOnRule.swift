@@ -28,6 +28,11 @@ struct FailOnRule: Sendable, Equatable {
       reference: reference, tolerance: tolerance, text: words.joined(separator: " "))
   }
 
+  /// Returns the metric that the rule means when it compares `outcomes`.
+  func metric(in outcomes: [Outcome]) -> Metric {
+    reference.metric.meant(by: text, hasRecoveryStep: outcomes.contains(where: \.hasRecoveryStep))
+  }
+
   /// "2.5" per cent, to four decimals.
   private static func partsPerMillion(_ percent: Substring) -> Int64? {
     guard let match = percent.wholeMatch(of: /(\d{1,6})(?:\.(\d{1,4}))?/) else { return nil }

@@ -21,7 +21,7 @@ struct MetricReference: Sendable, Equatable {
   }
 
   /// Reads the name of a metric, in full or by an alias.
-  static func readMetric(_ name: String) throws(BadValue) -> Metric {
+  private static func readMetric(_ name: String) throws(BadValue) -> Metric {
     if let metric = Metric.named(name) { return metric }
     if let dot = name.lastIndex(of: "."), Metric.named(String(name[..<dot])) != nil {
       throw BadValue("Give the metric without a statistic: '\(name[..<dot])'.")

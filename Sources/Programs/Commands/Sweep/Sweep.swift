@@ -11,7 +11,7 @@ struct Sweep {
   let variations: [SweepDimension]
   let jobs: Int
   /// The metrics to show; nil for the default ones.
-  let metrics: [Metric]?
+  let metrics: [RequestedMetric]?
   /// The builder of each design's plans. There is at least one.
   let designs: [SweepPlanBuilder]
   let context: CommandContext

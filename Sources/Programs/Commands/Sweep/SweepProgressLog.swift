@@ -33,7 +33,7 @@ final class SweepProgressLog: Sendable {
     var report = sweep.emptyReport(rule: variant.rule)
     report.points = [SweepPoint(design: variant.design, values: variant.values, outcome: outcome)]
     var options = ReportOptions.plain
-    options.metrics = sweep.metrics
+    sweep.metrics?.apply(to: &options, for: [outcome])
     let line = report.progressLine(options)
     if !line.isEmpty { state.withLock { $0.lines += line + "\n" } }
   }
