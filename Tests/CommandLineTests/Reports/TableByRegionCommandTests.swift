@@ -32,6 +32,7 @@ final class TableByRegionCommandTests: XCTestCase {
   private static let timeouts: [String] = ["--vary", "load.timeout=3s,9s", "--seeds", "1..2"]
 
   func testTheClientsOfALostRegionAreShownButDecideNoWinner() throws {
+    try LongRun.require()
     let screen = try run("compare", Self.timeouts).output
     XCTAssertTrue(screen.contains(/fra \(lost\) [\d.]+ ms [\d.]+ ms 9[\d. to]* s/), screen)
     XCTAssertTrue(screen.contains("Clients in a lost region decide no winner."), screen)
@@ -65,6 +66,7 @@ final class TableByRegionCommandTests: XCTestCase {
   }
 
   func testTheyDecideIfNoOtherRegionHasALoadOrIfTheRegionIsNotLost() throws {
+    try LongRun.require()
     let alone = Self.sites.replacing("from: everywhere", with: "from: fra")
     let crash = "{ at: 45s, for: 20s, kind: pause, target: fra }"
     let later = Self.sites.replacing("region: fra }", with: "region: fra }, \(crash)")
@@ -76,6 +78,7 @@ final class TableByRegionCommandTests: XCTestCase {
   }
 
   func testLimitsCountThem() throws {
+    try LongRun.require()
     XCTAssertEqual(try run("run", ["--expect", "downtime < 5s"]).status, 1)
     XCTAssertEqual(try run("run", ["--expect", "downtime{region=waw} < 5s"]).status, 0)
     XCTAssertEqual(
@@ -88,6 +91,23 @@ final class TableByRegionCommandTests: XCTestCase {
     let result = try run("run", options, on: local)
     XCTAssertEqual(result.status, 4, result.output)
     XCTAssertTrue(result.output.contains("API requests failed in the fault: 100%"), result.output)
+  }
+
+  func testFiguresThatHaveNotEndedFitIntoOneTable() throws {
+    try LongRun.require()
+    let text = """
+      duration: 45s
+      regions: [us-east-1, us-west-2, eu-west-1]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: hubPull }
+      load: { from: everywhere, arrivals: { poisson: 5/s }, mix: { put: 1, linearizableGet: 1 } }
+      faults:
+        - { at: 10s, kind: slowDisk, target: us-east-1, extra: 300ms }
+        - { at: 14s, kind: regionLoss, region: us-west-2 }
+      """
+    let screen = try run("run", [], on: text).output
+    XCTAssertTrue(screen.contains("p50 p99 p50 p50 max downtime"), screen)
+    XCTAssertTrue(screen.contains(/us-west-2 \(lost\) (\S+ ms ){4}> 3\d s > 31 s/), screen)
   }
 
   func testTheShareOfFailuresIsThatOfTheWorstKindOfRequest() throws {
@@ -151,6 +171,7 @@ final class TableByRegionCommandTests: XCTestCase {
   }
 
   func testDowntimeIsStillTheRecoveryTimeAfterARecoveryStep() throws {
+    try LongRun.require()
     let text = try Repository.text(of: "scenarios/region-lost-restored.json")
     let screen = try run("run", ["--expect", "downtime < 1h"], on: text).output
     XCTAssertTrue(screen.contains(/downtime, as the recovery time \(RTO\) \d+ s </), screen)

@@ -29,10 +29,9 @@ struct FigureList {
       table.cards.indices.contains { design in
         let card = table.cards[design]
         guard card.showsHarm(row), let figure = card.stated(row) else { return false }
-        // The longest lag of a fault includes its median.
-        let isRepeated =
-          card.isCoveredByLongestDelay(row)
-          || row.isLag && row.isOfDisturbedPeriod && card.showsHarm(.lagLongest)
+        // The longest lag of a fault includes its median, but a harm that has not ended is listed.
+        let isIncluded = row.isLag && row.isOfDisturbedPeriod && card.showsHarm(.lagLongest)
+        let isRepeated = card.isCoveredByLongestDelay(row) || isIncluded && !card.isUnended(row)
         return !isRepeated && !byRegion.shows(figure, in: row, of: design)
       }
     }

@@ -33,7 +33,9 @@ extension TableByRegion {
     }
     if shown.count == 1 { shown[0].heading = "" }
     let omitted = blocks.flatMap(\.rows).count - shown.flatMap(\.rows).count
-    let lines = frame.format == .terminal ? lines(of: shown, in: frame.width) : nil
+    let lines =
+      frame.format == .terminal
+      ? lines(of: shown, in: frame.width) ?? lines(of: narrowed(shown), in: frame.width) : nil
     let notes = [notes(on: shown, omitted: omitted), clientPolicy]
     return [lines.map(ReportBlock.lines) ?? .table(table(of: shown))]
       + ReportBlock.paragraphs(notes)
@@ -55,6 +57,20 @@ extension TableByRegion {
       let kept = keepsBest ? ranked.prefix(share - 1) + ranked.suffix(1) : ranked.prefix(share)
       return own.indices.filter(kept.contains).map { own[$0] }
     }
+  }
+
+  /// Returns `blocks` with a lower bound, such as "> 34 s", for each figure that has not ended.
+  private func narrowed(_ blocks: [Block]) -> [Block] {
+    var blocks = blocks
+    for block in blocks.indices {
+      for (index, row) in blocks[block].rows.enumerated() {
+        blocks[block].rows[index].cells = zip(row.cells, row.figures).map { cell, figure in
+          guard let figure, figure.isUnrecovered, let value = figure.value else { return cell }
+          return Span("> \(PlainNumber.duration(value))", cell.style)
+        }
+      }
+    }
+    return blocks
   }
 
   /// Returns the table for Markdown, a web page or a terminal that is too narrow for its own form.

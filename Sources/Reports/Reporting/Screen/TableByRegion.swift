@@ -13,7 +13,7 @@ struct TableByRegion {
     let label: String
     /// A figure and a cell for each of the table's `columns`.
     let figures: [ScoreFigure?]
-    let cells: [Span]
+    var cells: [Span]
   }
 
   struct Block {
@@ -169,7 +169,9 @@ struct TableByRegion {
       return outcomes[design].runs[0].sourcesOfRegionDowntime.contains { $0 == figure.metric }
     }
     if row == .lagLongest { return columns.contains { $0.statistic == .max } }
-    let own = blocks.flatMap(\.rows).filter { $0.design == design }.flatMap(\.figures)
+    // A screen can leave out a later block, but not a harm that has not ended.
+    let certain = figure.isUnrecovered ? Array(blocks.prefix(1)) : blocks
+    let own = certain.flatMap(\.rows).filter { $0.design == design }.flatMap(\.figures)
     return own.compactMap(\.self).contains { cell in
       (cell.metric, cell.statistic, cell.phase) == (figure.metric, figure.statistic, figure.phase)
         && cell.belongs(to: figure.period) && figure.filter.matches(cell.place)
