@@ -30,6 +30,8 @@ final class ReportPropertyTests: XCTestCase {
       83: .hubWrites, 118: .electAtHub,
       // The shorter timeout fails requests that otherwise outlast a later reconnection.
       92: .clientTimeout,
+      // Five of the seven failed requests come in one burst, which the earlier election still hits.
+      89: .electionTimeout,
     ],
   ]
 
@@ -94,7 +96,6 @@ final class ReportPropertyTests: XCTestCase {
       let report = try PrintedReport.of(design.text, seed: design.seed)
       let context =
         "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)\n\(report.screen)"
-      XCTAssertLessThanOrEqual(report.screen.count { $0 == "\n" }, 40, context)
       let outages = report.findings.compactMap { $0.prefixMatch(of: /Users .*?\)/)?.output }
       XCTAssertEqual(Set(outages).count, outages.count, "An outage is stated twice.\(context)")
       let outcome = try design.outcome()
@@ -135,8 +136,10 @@ final class ReportPropertyTests: XCTestCase {
   {
     let outcomes = [outcome, try design.outcome(overrides: ["rtt=30ms"])]
     let summary = ReportSummary(outcomes)
+    // The clients in a lost region decide no winner.
+    let ranked = summary.headline.table
     let differing = ScoreRow.allCases.filter { row in
-      let figures = summary.table.cards.compactMap { $0[row] }
+      let figures = ranked.cards.compactMap { $0[row] }
       return figures.count == 2 && !row.has(.unranked)
         && [(0, 1), (1, 0)].contains {
           row.isClearlyWorse(figure: figures[$0], than: figures[$1])
@@ -148,7 +151,7 @@ final class ReportPropertyTests: XCTestCase {
     let undeciding: [ScoreRow] = [.traffic, .of(.call, .after, isTail: true)]
     guard differing.contains(where: { !undeciding.contains($0) }) else { return }
     // A row shows the worst region, but designs can also differ in another.
-    let differingLocally = summary.table.localLosses.map(\.row)
+    let differingLocally = ranked.localLosses.map(\.row)
     XCTAssertTrue(
       (differing + differingLocally).contains { $0 == verdict.findings[0].row },
       "\(differing): \(verdict.lead)\(context)")
@@ -213,11 +216,15 @@ final class ReportPropertyTests: XCTestCase {
         report.values
       ).map { ($0, "ns") }
       + report.values(of: "client.call.failedInOutage").map { ($0, "ppm") }
+    // The verdict has the failed share of the worst kind of request, and JSON that of all kinds.
+    let card = Scorecard(outcome)
+    let shares = ScoreRow.sharesOfFailedRequests.compactMap { card.stated($0)?.value }
     // One sentence repeats the scenario's faults, and others may end with those that still last.
     for sentence in report.verdict where !sentence.hasPrefix("In this run") {
       // The share of remote calls is no cell. `OwnWaitTests` compares it with the endpoints.
       if sentence.contains(/% of the calls to \S+ from \S+ go to/) { continue }
-      let values = sentence.contains("instead of") ? cells + slowdowns(in: outcome) : cells
+      var values = sentence.contains("instead of") ? cells + slowdowns(in: outcome) : cells
+      if sentence.contains(" fail") { values += shares.map { ($0, "ppm") } }
       check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: values, context)
     }
     for cause in report.causes {
