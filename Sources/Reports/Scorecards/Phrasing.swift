@@ -71,6 +71,9 @@ package struct Phrasing: Sendable {
   /// The noun for the requests of a share of failures.
   var failingRequests: String { (figure.failingKind?.noun ?? "API request") + "s" }
 
+  /// A share, which is an upper end if it differs between seeds.
+  var share: String { scope.variesBySeed ? "up to \(value)" : value }
+
   /// The length of a downtime, or that of the longest of several outages or seeds.
   var length: String {
     scope.longestOutage != nil || scope.variesBySeed

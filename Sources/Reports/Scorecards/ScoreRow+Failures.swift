@@ -53,11 +53,11 @@ extension ScoreRow {
     "requestsFailed", .partsPerMillion, "API requests failed, whole run",
     "share of failed API requests", harm: .aboveZero, main: .apiDowntime,
     replacement: .requestsFailedInFault, traits: [.alwaysShown]
-  ) { "over the whole run, \($0.value) of the \($0.failingRequests)\($0.origin) fail" }
+  ) { "over the whole run, \($0.share) of the \($0.failingRequests)\($0.origin) fail" }
   package static let requestsFailedInFault: ScoreRow = ScoreRow(
     "requestsFailedInFault", .partsPerMillion, "API requests failed in fault",
     "share of failed API requests during the fault", harm: .aboveZero, main: .apiDowntime
-  ) { "\($0.periods.during), \($0.value) of the \($0.failingRequests)\($0.origin) fail" }
+  ) { "\($0.periods.during), \($0.share) of the \($0.failingRequests)\($0.origin) fail" }
   package static let requestsPending: ScoreRow = ScoreRow(
     "requestsPending", .partsPerMillion, "API requests still waiting",
     "share of the API requests that still wait at the end",

@@ -110,6 +110,21 @@ final class TableByRegionCommandTests: XCTestCase {
     XCTAssertTrue(screen.contains(/us-west-2 \(lost\) (\S+ ms ){4}> 3\d s > 31 s/), screen)
   }
 
+  func testTheLagOfOnePairOfClustersNamesBoth() throws {
+    try LongRun.require()
+    let federation = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: peerWatch }"
+    let text = Self.sites.replacing(/groups: .*/, with: federation)
+      .replacing("for: 25s, kind: regionLoss, region: fra", with: "kind: partition, isolate: waw")
+    let screen = try run("run", [], on: text).output
+    XCTAssertTrue(screen.contains(/in the fault: \d+ s, ongoing from (waw to|\w+ to waw)/), screen)
+  }
+
+  func testTheVerdictGivesAShareThatDiffersBetweenSeedsAsAnUpperEnd() throws {
+    try LongRun.require()
+    let verdict = try run("run", ["--seeds", "1..4", "--chart", "answer"]).output
+    XCTAssertTrue(verdict.contains(/the fault, up to [\d.]+% of the \w+( \w+)? sent from/), verdict)
+  }
+
   func testTheShareOfFailuresIsThatOfTheWorstKindOfRequest() throws {
     let text = Self.sites.replacing("operation: put", with: "mix: { put: 10, serializableGet: 90 }")
       .replacing("for: 25s, kind: regionLoss, region: fra", with: "kind: partition, isolate: fra")

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 import XCTest
 
 @testable import FedsimReporting
@@ -32,6 +33,12 @@ enum ScreenRules {
       let worst = try XCTUnwrap(figures.reduce(nil, ScoreFigure.worse))
       let texts = [harm.textWithRange(of: worst), harm.text(of: worst.value)]
       XCTAssertTrue(texts.contains { words.contains(" \($0)") }, "\(harm) is \(texts)\(context)")
+    }
+    let blocks = TableByRegion(summary, width: 80).blocks
+    if blocks.map(\.phase) == [.normal, .fault, .after],
+      screen.contains("\n\(blocks[2].heading.capitalizedFirst)\n")
+    {
+      XCTAssertTrue(words.contains(blocks[1].heading.capitalizedFirst), context)
     }
     checkLowTerminal(report, verdict, whole: screen, context)
     return screen

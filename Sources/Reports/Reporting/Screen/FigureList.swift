@@ -113,7 +113,9 @@ struct FigureList {
     let place = (figure.region ?? receiver).map { region in
       let isLost = row.concernsAPIClients && outcome.lostRegions(in: figure.period).contains(region)
       let name = outcome.withoutProvider(region) + (isLost ? " (lost)" : "")
-      return "\(preposition) \(figure.isEverywhere ? "each region" : name)"
+      guard !figure.isEverywhere else { return "\(preposition) each region" }
+      let source = figure.filter[.from].map { "from \(outcome.withoutProvider($0)) " } ?? ""
+      return "\(source)\(preposition) \(name)"
     }
     let phase = row.measured?.period ?? (row == .requestsFailedInFault ? .fault : .normal)
     let words = PeriodWords(outcome, figure.period)

@@ -241,7 +241,13 @@ struct ScreenLayout {
 
   /// Returns the table by region with its list, and the table of expectations.
   private func tables(of parts: [Part]) -> [ReportBlock] {
-    let later = screen.table.blocks.indices.filter { parts.contains(.block($0)) }
+    let blocks = screen.table.blocks
+    let later = blocks.indices.filter { index in
+      // The time after a fault would mislead without the fault's own block.
+      let follows = blocks[index].phase == .after && blocks[index - 1].phase == .fault
+      let needsPrevious = follows && blocks[index - 1].period == blocks[index].period
+      return parts.contains(.block(index)) && (!needsPrevious || parts.contains(.block(index - 1)))
+    }
     let listed = screen.list.items.indices.filter { parts.contains(.item($0)) }
     let limit = parts.contains(.allRows) ? TableByRegion.usualRows : TableByRegion.fewestRows
     let byRegion = screen.table.blocks(in: frame, rowLimit: limit, later: later)
