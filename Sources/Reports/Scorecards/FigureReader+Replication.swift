@@ -110,7 +110,7 @@ extension FigureReader {
       spared(run.records(of: .syncLag)).compactMap(\.value.histogram?.max).max()
     }
     figure?.statistic = .max
-    figure?.markUnfinished(by: outcome.runs.map { spared($0.unfinished(.syncLag)) })
+    figure?.markUnrecovered { !spared(outcome.runs[$0].unfinished(.syncLag)).isEmpty }
     return figure
   }
 

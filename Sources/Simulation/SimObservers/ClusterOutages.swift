@@ -28,6 +28,12 @@ struct ClusterOutages: Sendable {
     }
   }
 
+  /// Returns whether either end of `link` is in an outage that began before `time`.
+  func isDown(_ link: FederationLink, sinceBefore time: SimTime) -> Bool {
+    let latest = [link.origin, link.importer].compactMap { outages[$0]?.last }
+    return latest.contains { $0.from < time && $0.to == .distantFuture }
+  }
+
   /// Returns the part of the time from `start` to `end` in which either end of `link` was down.
   func downtime(of link: FederationLink, from start: SimTime, to end: SimTime) -> SimDuration {
     guard openCount > 0 || start < lastEnd else { return .zero }

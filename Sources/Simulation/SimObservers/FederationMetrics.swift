@@ -15,9 +15,12 @@ struct FederationMetrics: Sendable {
   /// of the whole run stays empty, because it is the sum over the phases.
   private var lag: [[Histogram]]
   private var lagByPeriod: [LagByPeriod]
+  private var lagPeriods: LagPeriodFinder
   /// The copies that will never arrive, by the same index of a pair of regions. Never iterated.
   private var lostCopies: [Int: UnansweredWork] = [:]
   var outages: ClusterOutages = ClusterOutages()
+  /// The start of a fault or step that no sample has seen yet; nil if there is none.
+  var newDisruption: SimTime?
   /// The period of the change that was recorded last.
   private var periodOfLastChange: Int?
   private(set) var longestLag: LongestDelays
@@ -36,6 +39,8 @@ struct FederationMetrics: Sendable {
     let pairs = Array(repeating: Histogram(), count: regionCount * regionCount)
     lag = Array(repeating: pairs, count: windows.all.count)
     lagByPeriod = Array(repeating: LagByPeriod(), count: plan.federation == nil ? 0 : pairs.count)
+    lagPeriods = LagPeriodFinder(
+      pairCount: lagByPeriod.count, sharesHub: context.federation?.setup.strategy.carrier == .push)
     longestLag = LongestDelays(plan)
     guard let federation = context.federation else { return }
     let sampler = LagSampler(federation, isDisturbed: !plan.faults.isEmpty || !plan.steps.isEmpty)
@@ -58,15 +63,21 @@ struct FederationMetrics: Sendable {
       let from, let to, let duration, let acknowledged, let link, let atHub, let unassigned,
       let object):
       let downtime = outages.downtime(of: link, from: engine.now - duration, to: engine.now)
-      let part = lagByPeriod[from * regionCount + to].record(
-        duration, madeAt: acknowledged, downtime: downtime,
-        in: engine.disruptions.part(ofRequestFrom: acknowledged), engine.disruptions.periods)
-      periodOfLastChange = part.position.period
       let copy = LagAccounts.Copy(
         object: object, link: link, pair: from * regionCount + to, lag: duration, atHub: atHub,
-        unassigned: unassigned, part: part, hadOutage: downtime > .zero)
+        unassigned: unassigned, hadOutage: downtime > .zero)
       let slowdown = slowdowns.isEmpty ? nil : largestSlowdown(of: copy, slowdowns, engine)
-      lagAccounts?.record(copy, slowdown: slowdown, at: engine.now)
+      lagAccounts?.divide(copy, slowdown: slowdown, at: engine.now)
+      let change = LagPeriodFinder.Change(
+        pair: copy.pair, made: acknowledged, lag: duration,
+        obstacle: duration >= OutageMeter.shortestOutage ? lagAccounts?.mainObstacle : nil,
+        wasSlowed: slowdown?.added ?? .zero >= LagPeriodFinder.notableSlowdown)
+      var part = engine.disruptions.part(ofRequestFrom: acknowledged)
+      part.position = lagPeriods.position(
+        of: change, own: part.position, engine.disruptions.periods)
+      lagByPeriod[copy.pair].record(duration, downtime: downtime, in: part)
+      periodOfLastChange = part.position.period
+      lagAccounts?.record(copy, in: part)
       for window in 1..<windows.all.count where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
       }
@@ -117,8 +128,26 @@ struct FederationMetrics: Sendable {
     return all.filter { $0.added > .zero }.max { $0.added < $1.added }
   }
 
+  /// Records the links that the fault or step which began at `start` has interrupted.
+  private mutating func recordInterruptions(since start: SimTime, _ context: ClientContext) {
+    let periods = context.engine.disruptions.periods
+    guard let federation = context.federation, let lagCauses, let period = periods.latest,
+      periods.interrupts[period]
+    else { return }
+    let links = lagCauses.interruptedLinks(federation.transport, context.engine).filter {
+      // A cluster can still be electing its leader after an earlier fault.
+      $0.isSevered || !outages.isDown($0.link, sinceBefore: start)
+    }
+    let pairs = links.map { link, _ in
+      context.engine.region(of: link.origin) * regionCount
+        + context.engine.region(of: link.importer)
+    }
+    lagPeriods.recordInterruption(of: pairs, in: period, at: start)
+  }
+
   mutating func sampleLag(_ context: ClientContext) {
     guard let federation = context.federation else { return }
+    if let start = newDisruption.take() { recordInterruptions(since: start, context) }
     let waits = lagCauses?.sample(
       federation.transport, federation.replication, federation.shared,
       in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)

@@ -163,6 +163,7 @@ public struct Observers: Sendable {
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
       hubRollouts?.observer.recordDisruption()
+      federation.newDisruption = engine.now
       updatePeriods(engine)
     case .disruptionEnded:
       clients.phases.endDisruption(at: engine.now)

@@ -64,6 +64,20 @@ struct LagDiagnosis: Sendable {
     return false
   }
 
+  /// Returns whether the way of `link` is cut, or a cluster on it lacks a quorum and starts no
+  /// member.
+  func isSevered(_ link: FederationLink, _ transport: FederationTransport, _ engine: Engine)
+    -> Bool
+  {
+    func lacksQuorum(_ cluster: ClusterID) -> Bool {
+      engine.obstacleToElection(in: cluster) == .noQuorum
+        && engine.groups[cluster].members.allSatisfy { engine.runtimes[$0].startsAt == nil }
+    }
+    return hops(of: link).contains { from, to in
+      isCut(from, to, transport, engine) || lacksQuorum(from) || lacksQuorum(to)
+    }
+  }
+
   /// Returns whether the way of `link` is cut although all of its clusters have a leader.
   func isPartitioned(
     _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine

@@ -150,6 +150,15 @@ public struct LagSampler: Sendable {
     return counts
   }
 
+  /// Returns the links on whose way a cluster is down or cut off. A link `isSevered` if it cannot
+  /// recover by itself.
+  package func interruptedLinks(_ transport: FederationTransport, _ engine: Engine)
+    -> [(link: FederationLink, isSevered: Bool)]
+  {
+    let interrupted = links.filter { diagnosis.isInterrupted($0, transport, engine) }
+    return interrupted.map { ($0, diagnosis.isSevered($0, transport, engine)) }
+  }
+
   private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: Engine)
     -> Bool
   {

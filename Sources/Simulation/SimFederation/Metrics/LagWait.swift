@@ -24,6 +24,24 @@ package struct LagWait: Equatable, Sendable {
     default: false
     }
   }
+
+  /// The obstacle that it is; nil if it ends with its fault, or needs none.
+  package var obstacle: LagObstacle? {
+    switch kind {
+    case .lag(let cause) where cause.limitsThroughput && cause != .gossip: .queue
+    case .lag(.deadStream), .lag(.relist), .lag(.lostCall), .lag(.lostCommit): .stall
+    case .lag(.retryBackoff), .lag(.copyRetry), .lag(.retriesExhausted), .lag(.skipped): .stall
+    default: isInterruption ? .stall : nil
+    }
+  }
+}
+
+/// A wait that can outlast the fault which has caused it.
+package enum LagObstacle: Sendable {
+  /// An interruption, or a timeout or a backoff that follows one.
+  case stall
+  /// A rate limit or a worker pool.
+  case queue
 }
 
 extension WorkHold {

@@ -19,7 +19,6 @@ struct LagAccounts: Sendable {
     let atHub: SimDuration
     /// The first part of `atHub`, in which the object was not meant for this cluster.
     let unassigned: UnassignedTime?
-    let part: RunPart
     /// Whether one of its clusters was down meanwhile.
     let hadOutage: Bool
   }
@@ -74,8 +73,17 @@ struct LagAccounts: Sendable {
     lastSample = now
   }
 
-  /// Adds a copy that arrives at `now`. `slowdown` is the fault that slows down its way most.
-  mutating func record(
+  /// The obstacle that took the most time of the copy that was divided last; nil if its other waits
+  /// took longer.
+  var mainObstacle: LagObstacle? {
+    var obstacles = TimeByCause<LagObstacle?>()
+    for (wait, time) in waits.parts { obstacles.add(time, to: wait.obstacle) }
+    return obstacles.largest ?? nil
+  }
+
+  /// Finds the waits of a copy that arrives at `now`. `slowdown` is the fault that slows down its
+  /// way most.
+  mutating func divide(
     _ copy: Copy, slowdown: (wait: LagWait, added: SimDuration)?, at now: SimTime
   ) {
     let departure = now - copy.lag + copy.atHub
@@ -110,8 +118,12 @@ struct LagAccounts: Sendable {
     if unlabeled > .zero {
       waits.move(min(unlabeled, waits[Self.transit]), from: Self.transit, to: LagWait(.unexplained))
     }
+  }
+
+  /// Adds `copy`, which must have been divided last, to the accounts of `part`.
+  mutating func record(_ copy: Copy, in part: RunPart) {
     assert(waits.total == copy.lag, "the waits of a copy must add up to its lag")
-    accounts[copy.pair * 2 + (copy.hadOutage ? 1 : 0)][copy.part].add(waits, lag: copy.lag)
+    accounts[copy.pair * 2 + (copy.hadOutage ? 1 : 0)][part].add(waits, lag: copy.lag)
   }
 
   /// Adds the waits at the hub of a copy whose Work has been `held` back at times.
