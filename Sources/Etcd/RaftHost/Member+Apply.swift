@@ -166,8 +166,9 @@ extension Member {
     let result = store.apply(encoded: entry.data, from: EntryHead.size)
     // The time of an ordinary request includes its first keys.
     if store.changeCount - changes > Self.keysIncluded, options.server.keyWrite > .zero {
-      commitsUntil =
-        max(commitsUntil, now) + options.server.keyWrite * Int64(store.changeCount - changes)
+      let start = max(commitsUntil, now)
+      if changesDoneAt < start { changesBeganAt = start }
+      commitsUntil = start + options.server.keyWrite * Int64(store.changeCount - changes)
       changesDoneAt = commitsUntil
     }
     if result.effect != .none {

@@ -64,6 +64,8 @@ public struct Member: Sendable {
   var commitsUntil = SimTime.zero
   /// The time at which the latest entry with many keys has been applied. Its results wait for that.
   public internal(set) var changesDoneAt: SimTime = .zero
+  /// The time since which such entries have been applied without a break.
+  package internal(set) var changesBeganAt: SimTime = .zero
   var compaction: CompactionBatchSchedule?
   /// The end of a copy of the backend, which holds its locks: nothing is applied or read before it.
   public internal(set) var backendHeldUntil = SimTime.zero

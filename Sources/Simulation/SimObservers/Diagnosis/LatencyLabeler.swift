@@ -219,7 +219,8 @@ struct LatencyLabeler {
     case .apply:
       includeLoop(of: path.responder)
       includeBackend()
-      let manyKeys = min(context.engine.members[path.responder].changesDoneAt, context.now) - start
+      let began = max(context.engine.members[path.responder].changesBeganAt, start)
+      let manyKeys = min(context.engine.members[path.responder].changesDoneAt, context.now) - began
       let region = context.engine.region(of: path.responder)
       longest.include(manyKeys, of: RequestWait(.manyKeys, between: region))
     case .fanOut:
