@@ -14,9 +14,20 @@ package struct RegionColumn: Equatable, Sendable {
 
   package var heading: String { statistic == .value ? name : "\(name) \(statistic.rawValue)" }
 
-  /// Returns the columns for `outcomes` in the order in which they stand, each with its rank. A
-  /// narrow table keeps those of the lowest ranks. Neither depends on what the runs have measured.
-  package static func all(of outcomes: [Outcome]) -> [(column: RegionColumn, rank: Int)] {
+  /// Returns the columns for `outcomes` in the order in which they stand. If cells of the usual
+  /// size exceed `width` characters, those of the highest ranks are left out.
+  package static func all(of outcomes: [Outcome], in width: Int = .max) -> [RegionColumn] {
+    let all = ranked(for: outcomes)
+    var room = width
+    let kept = all.sorted { $0.rank < $1.rank }.prefix { column, rank in
+      room -= max(column.name.count, column.isTotal ? 9 : 6) + 2
+      return room >= 0 || rank <= 1
+    }
+    return all.map(\.column).filter(kept.map(\.column).contains)
+  }
+
+  /// Returns all columns with their ranks. Neither depends on what the runs have measured.
+  private static func ranked(for outcomes: [Outcome]) -> [(column: RegionColumn, rank: Int)] {
     var found: [(column: RegionColumn, rank: Int)] = []
     for quantity in ScoreQuantity.allCases where quantity != .staleReads {
       for metric in metrics(of: quantity, in: outcomes) {
@@ -25,11 +36,12 @@ package struct RegionColumn: Equatable, Sendable {
           return RegionColumn(metric: metric, statistic: statistic, name: name, quantity: quantity)
         }
         if quantity == .lag {
-          found += [(column(.p50), 4), (column(.max), 2)]
+          found += [(column(.p50), 3), (column(.max), 2)]
         } else if found.isEmpty {
-          found += [(column(.p50), 1), (column(.p99), 3)]
+          found += [(column(.p50), 1), (column(.p99), 5)]
         } else {
-          found.append((column(.p50), 5 + found.count))
+          // The median of a second kind of work says more than the p99 of the first.
+          found.append((column(.p50), found.count == 2 ? 4 : 5 + found.count))
         }
       }
     }

@@ -36,6 +36,12 @@ package struct RegionFigures {
     return cluster.map { labels.adding(.cluster, $0) } ?? labels
   }
 
+  /// Whether the clients send anything that can fail. Watchers only receive.
+  private var sendsRequests: Bool {
+    guard !outcome.hasData(.nodesTotal), outcome.requestDowntime == .unserved else { return true }
+    return outcome.runs.contains { $0.number(.operationsOffered, clients) ?? 0 > 0 }
+  }
+
   /// Returns whether the region is lost in `period`, or else at any time. That does not hold for
   /// the row of end users, who live on.
   package func isLost(in period: FaultPeriod?) -> Bool {
@@ -110,6 +116,7 @@ package struct RegionFigures {
         run.sourcesOfRegionDowntime.contains($0.metric) && $0.labels.matches(clients)
       }
     }
+    guard sendsRequests else { return nil }
     let reader = FigureReader(outcome: outcome, region: region)
     var figure = reader.computed(.regionDowntime, clients) { run in
       let total = run.number(.regionDowntime, clients)

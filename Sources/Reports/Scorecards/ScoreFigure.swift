@@ -38,7 +38,7 @@ package struct ScoreFigure: Equatable, Sendable {
   /// Whether the figure depends on which region happens to win an election.
   package internal(set) var hasRandomLeader: Bool = false
   /// The part of `value` that does no harm, because the cluster that waited was down.
-  var excused: Int64 = 0
+  package internal(set) var excused: Int64 = 0
   /// The index of a run that ended during the outage; nil if the outage ended in all runs.
   package var unrecoveredRun: Int?
 

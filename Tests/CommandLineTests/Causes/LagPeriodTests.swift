@@ -35,7 +35,7 @@ final class LagPeriodTests: XCTestCase {
 
   /// Returns the cell `sync max` of each region in the period with the given index.
   private func longestLags(_ outcome: Outcome, period: Int) throws -> [Int64] {
-    let columns = RegionColumn.all(of: [outcome]).map(\.column)
+    let columns = RegionColumn.all(of: [outcome])
     let column = try XCTUnwrap(columns.first { $0.heading == "sync max" })
     return RegionFigures.all(of: outcome, Scorecard(outcome), regions: Self.regions).map {
       $0.figure(column, .fault, of: outcome.periods[period])?.value ?? 0

@@ -153,7 +153,9 @@ final class TableByRegionTests: XCTestCase {
     let times = all.runs.map { $0.number(.kindDowntime, Labels(.region, worst)) ?? 0 }
     let row = try XCTUnwrap(table(of: all).blocks[0].rows.first { $0.source.region == worst })
     let ends = try XCTUnwrap(times.range)
-    XCTAssertEqual(row.cells.last?.text, PlainNumber.range(ends.lowerBound, ends.upperBound))
+    XCTAssertEqual(
+      row.cells.last?.text,
+      PlainNumber.shortRange(ends.lowerBound, ends.upperBound))
     XCTAssertEqual(row.cells.last?.text.contains(" to "), true)
     XCTAssertEqual(times[summary.shownRuns[0]], times.sorted()[2])
     // A failed expectation is judged by the worst seed, and its pictures show that seed.

@@ -41,7 +41,15 @@ package enum PlainNumber {
 
   /// "74 to 231 ms".
   package static func range(_ low: Int64, _ high: Int64) -> String {
-    let scale = commonScale(for: [low, high])
+    range(low, high, in: commonScale(for: [low, high]))
+  }
+
+  /// Returns a range in the unit of its upper end, which keeps it short: "0.53 to 5.8 s".
+  static func shortRange(_ low: Int64, _ high: Int64) -> String {
+    range(low, high, in: scale(for: high))
+  }
+
+  private static func range(_ low: Int64, _ high: Int64, in scale: Quantity.Scale) -> String {
     let (from, to) = (number(low, per: scale.size), number(high, per: scale.size))
     return (from == to ? to : "\(from) to \(to)") + " \(scale.name)"
   }

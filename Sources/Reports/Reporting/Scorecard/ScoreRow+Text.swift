@@ -58,7 +58,7 @@ extension ScoreRow {
   func text(ofRange values: ClosedRange<Int64>) -> String? {
     let (low, high) = (values.lowerBound, values.upperBound)
     guard text(of: low) != text(of: high) else { return nil }
-    if unit == .nanoseconds { return PlainNumber.range(low, high) }
+    if unit == .nanoseconds { return PlainNumber.shortRange(low, high) }
     let start = low == 0 ? "0" : text(of: low)
     return "\(start.last == "%" ? String(start.dropLast()) : start) to \(text(of: high))"
   }

@@ -110,19 +110,19 @@ struct FigureList {
     let preposition = figure.filter[.to] == nil ? "in" : "to"
     let receiver = outcome.regions.count > 1 ? figure.filter[.to] : nil
     let cluster = figure.metric == .operationsFailed ? figure.filter[.cluster] : nil
+    let phase = row.measured?.period ?? (row == .requestsFailedInFault ? .fault : .normal)
+    let words = PeriodWords(outcome, figure.period)
+    let period = words.isOneOfSeveral && phase != .normal ? words[phase] : nil
+    let lost = row.concernsAPIClients && period == nil ? outcome.lostRegions(in: figure.period) : []
     let place = (figure.region ?? receiver).map { region in
-      let isLost = row.concernsAPIClients && outcome.lostRegions(in: figure.period).contains(region)
-      let name = outcome.withoutProvider(region) + (isLost ? " (lost)" : "")
+      let name = outcome.withoutProvider(region) + (lost.contains(region) ? " (lost)" : "")
       guard !figure.isEverywhere else { return "\(preposition) each region" }
       let source = figure.filter[.from].map { "from \(outcome.withoutProvider($0)) " } ?? ""
       return "\(source)\(preposition) \(name)"
     }
-    let phase = row.measured?.period ?? (row == .requestsFailedInFault ? .fault : .normal)
-    let words = PeriodWords(outcome, figure.period)
     let parts: [String?] = [
       figure.failingKind.map { "of the \($0.noun)s" }, service.map { "for \($0)" },
-      cluster.map { "to the cluster \($0)" }, place,
-      words.isOneOfSeveral && phase != .normal ? words[phase] : nil,
+      cluster.map { "to the cluster \($0)" }, place, period,
       figure.leavesRestWaiting(in: outcome) ? "(the rest wait for its end)" : nil,
     ]
     return parts.compactMap(\.self).map { " \($0)" }.joined()

@@ -27,8 +27,7 @@ package struct FirstScreen {
   init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
     (self.report, self.summary, self.frame) = (report, summary, frame)
     verdict = summary.verdict(isBrief: true)
-    // Markdown and the web page have the columns that a pipe gets.
-    table = TableByRegion(summary, width: frame.format == .terminal ? frame.width : 80)
+    table = TableByRegion(summary, width: frame.format == .terminal ? frame.width : .max)
     list = FigureList(summary, beside: table)
     (designs, parts) = (
       ScreenColumn.designs(summary.headline.causes), ScreenColumn.parts(of: summary)

@@ -88,9 +88,9 @@ struct ScreenLayout {
     // The latency chart is the picture of a comparison that turns on a latency.
     var main: [Part] = (comparesLatency ? [.latency] : []) + furtherObjectsAndRequests
     main += expectations.prefix(FirstScreen.maxLines).map { _ in .expectation }
-    let figures = blocks(in: .fault) + items(.major)
-    main += [.story] + (figures + blocks(in: .after) + items(.minor)).filter(isUsedByVerdict)
-    main += (comparesLatency ? [.write] : []) + figures + (comparesLatency ? [] : [.write])
+    let figures = blocks(in: .fault) + items(.major) + blocks(in: .after) + items(.minor)
+    main += [.story] + figures.filter(isUsedByVerdict) + blocks(in: .fault)
+    main += comparesLatency ? [.write] + items(.major) : items(.major) + [.write]
     main += warnings.count > summary.samplingWarnings.count ? [.note] : []
     var lesser: [Part] = [.note] + items(.minor) + [.note, .note]
     if isComparison {
@@ -222,8 +222,8 @@ struct ScreenLayout {
       !chart.isEmpty && screen.story?.topic.isOutage == true
       || !summary.objects.isEmpty && frame.draws || !discovery.isEmpty
     let faults = parts.contains(.faults) && !drawsFaults ? summary.headline.faults : []
-    let events =
-      faults.map { $0.capitalizedFirst + "." } + (parts.contains(.stages) ? [stages] : [])
+    let sentences = faults.map { $0.capitalizedFirst + "." }.filter { $0 != findings[0].text }
+    let events = sentences + (parts.contains(.stages) ? [stages] : [])
     let laterWaits = parts.contains(.stages) && !screen.leadsWithWaits ? waits : []
     let usual: [ReportBlock] = [
       .group([

@@ -33,9 +33,7 @@ extension TableByRegion {
     }
     if shown.count == 1 { shown[0].heading = "" }
     let omitted = blocks.flatMap(\.rows).count - shown.flatMap(\.rows).count
-    let lines =
-      frame.format == .terminal
-      ? lines(of: shown, in: frame.width) ?? lines(of: narrowed(shown), in: frame.width) : nil
+    let lines = frame.format == .terminal ? lines(of: shown, in: frame.width) : nil
     let notes = [notes(on: shown, omitted: omitted), clientPolicy]
     return [lines.map(ReportBlock.lines) ?? .table(table(of: shown))]
       + ReportBlock.paragraphs(notes)
@@ -59,20 +57,6 @@ extension TableByRegion {
     }
   }
 
-  /// Returns `blocks` with a lower bound, such as "> 34 s", for each figure that has not ended.
-  private func narrowed(_ blocks: [Block]) -> [Block] {
-    var blocks = blocks
-    for block in blocks.indices {
-      for (index, row) in blocks[block].rows.enumerated() {
-        blocks[block].rows[index].cells = zip(row.cells, row.figures).map { cell, figure in
-          guard let figure, figure.isUnrecovered, let value = figure.value else { return cell }
-          return Span("> \(PlainNumber.duration(value))", cell.style)
-        }
-      }
-    }
-    return blocks
-  }
-
   /// Returns the table for Markdown, a web page or a terminal that is too narrow for its own form.
   private func table(of shown: [Block]) -> ReportTable {
     var table = ReportTable(names.designs.isEmpty ? "region" : "design and region")
@@ -93,37 +77,26 @@ extension TableByRegion {
 
   /// Returns the lines for a terminal; nil if the cells do not fit into `width` characters.
   private func lines(of shown: [Block], in width: Int) -> [Line]? {
-    let rows = shown.flatMap(\.rows)
     let indent = shown.count > 1 && names.designs.isEmpty ? "  " : ""
+    let rows = shown.flatMap(\.rows)
     let left = labelWidth(rows.map(\.label)) + indent.count
-    let widths = columns.enumerated().map { index, column in
-      (rows.map { $0.cells[index].text } + [column.name]).width
+    let grids = [false, true].lazy.compactMap {
+      CellGrid(rows, under: columns, in: width - left, isNarrowed: $0)
     }
-    let room = width - left - widths.reduce(0, +)
-    guard room >= columns.count else { return nil }
-    // The first cell needs the least room, because the labels beside it are ragged.
-    let gap = min(3, (room - 1) / max(1, columns.count - 1))
-    let gaps = [min(gap, room - gap * (columns.count - 1))] + columns.dropFirst().map { _ in gap }
+    guard let grid = grids.first else { return nil }
     func line(_ start: [Span], _ cells: [Span]) -> Line {
-      let padding = String(repeating: " ", count: left - Line(start).columns)
-      let aligned = zip(cells, zip(widths, gaps)).map {
-        Span($0.text.paddedLeft(to: $1.0 + $1.1), $0.style)
-      }
-      return Line(start + [Span(padding)] + aligned)
+      Line(start + [Span(String(repeating: " ", count: left - Line(start).columns))] + cells)
     }
-    var lines = [
-      line([], columns.map { Span($0.statistic == .value ? "" : $0.name) }),
-      line(
-        [Span(names.title)],
-        columns.map { Span($0.statistic == .value ? $0.name : $0.statistic.rawValue) }),
-    ]
+    let upper = columns.map { $0.statistic == .value ? "" : $0.name }
+    let lower = columns.map { $0.statistic == .value ? $0.name : $0.statistic.rawValue }
+    var lines = [line([], grid.headings(upper)), line([Span(names.title)], grid.headings(lower))]
     for block in shown {
       lines += block.heading.wrapped(to: width).filter { !$0.isEmpty }.map { Line($0, .title) }
       for (index, row) in block.rows.enumerated() {
         let isFirst = index == 0 || block.rows[index - 1].design != row.design
         let name = isFirst && !names.designs.isEmpty ? names.designs[row.design] : ""
         let design = Span(name.paddedRight(to: nameWidth), .series(row.design))
-        lines.append(line([design, Span(indent + row.label)], row.cells))
+        lines.append(line([design, Span(indent + row.label)], grid.cells(of: row)))
       }
     }
     return lines
@@ -145,7 +118,7 @@ extension TableByRegion {
         $0.runs[0].records(of: .apiDowntime).count > $0.regionsWithClients.count
       }
       let read = columns.contains { $0.metric == .apiRead } ? " and get" : ""
-      let cluster = usesSeveral ? " at its slowest cluster" : ""
+      let cluster = usesSeveral ? " at its slowest working cluster" : ""
       let hasUsers = columns.contains { $0.quantity == .call }
       let downtime = hasUsers ? ", and downtime is that of calls" : ""
       notes.append("API latency is that of kubectl's patch\(read)\(cluster)\(downtime).")
@@ -153,6 +126,11 @@ extension TableByRegion {
     if summary.headline.omitsLostClients, rows.contains(where: { $0.source.isLost(in: nil) }) {
       notes.append("Clients in a lost region decide no winner.")
     }
+    if shown.count > 1, columns.contains(where: { $0.quantity == .lag && !$0.isTotal }) {
+      notes.append("Sync p50 pools all sources.")
+    }
+    let dropped = RegionColumn.all(of: outcomes).filter { !columns.contains($0) }
+    if !dropped.isEmpty { notes.append("A wider terminal has \(dropped.map(\.heading).listed).") }
     if omitted > 0 { notes.append("--chart answer has \(counted(omitted, "more row")).") }
     return notes.joined(separator: " ")
   }

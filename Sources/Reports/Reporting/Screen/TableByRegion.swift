@@ -46,23 +46,12 @@ struct TableByRegion {
     }
     guard !sources.joined().isEmpty else { return }
     let labels = sources.joined().map { label(of: $0, in: nil) }
-    columns = Self.columns(of: outcomes, in: width - labelWidth(labels))
+    columns = RegionColumn.all(of: outcomes, in: width - labelWidth(labels))
     let totals = columns.filter(\.isTotal).map(\.heading).joined(separator: " and ")
     let later = laterBlocks
     let heading = later.isEmpty ? "" : "\(words(for: nil).before), with the whole run's \(totals)"
     blocks =
       [Block(heading: heading, phase: .normal, period: nil, rows: rows(.normal, of: nil))] + later
-  }
-
-  /// Returns the columns of the lowest ranks for which there is room, at the width of usual cells.
-  private static func columns(of outcomes: [Outcome], in width: Int) -> [RegionColumn] {
-    let all = RegionColumn.all(of: outcomes)
-    var room = width
-    let kept = all.sorted { $0.rank < $1.rank }.prefix { column, rank in
-      room -= max(column.name.count, column.isTotal ? 9 : 6) + 2
-      return room >= 0 || rank <= 1
-    }
-    return all.map(\.column).filter(kept.map(\.column).contains)
   }
 
   /// The blocks of the periods, and of the times after them, in which some region is harmed.
@@ -95,7 +84,8 @@ struct TableByRegion {
       let column = columns[index]
       guard let figure = row.figures[index] else { return false }
       // The totals of the only period are in the first block.
-      guard !column.isTotal else { return !isOnlyPeriod && row.cells[index].style == .harm }
+      let isLong = row.cells[index].style == .harm || figure.excused >= 1_000_000_000
+      guard !column.isTotal else { return !isOnlyPeriod && isLong }
       guard
         column.quantity?.isRequest == true || phase == .fault && !isOnlyPeriod
           || !isLongestDelayHarm(column),
