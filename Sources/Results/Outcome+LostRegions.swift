@@ -74,9 +74,15 @@ extension SeedResult {
         $0.metric == .unrecovered && isRemoved($0.labels[.kind].flatMap(Metric.init), $0.labels)
       }
     }
-    // A series cannot be divided among periods, and is still needed if there are others.
-    guard periods.count == 1 else { return }
-    series.removeAll { isRemoved($0.metric, $0.labels) }
+    // A series cannot be divided among periods. It stays if it may show a harm of another one.
+    let isDownOtherwise = downtimes.contains {
+      isRemoved($0.metric, $0.labels) && !$0.periods.isEmpty
+    }
+    guard periods.count == 1 || !isDownOtherwise else { return }
+    let shares: [Metric] = [.okRatio, .apiCommands, .apiFailed]
+    series.removeAll {
+      isRemoved($0.metric, $0.labels) && (periods.count == 1 || shares.contains($0.metric))
+    }
     // The share of all regions together includes the lost ones.
     series.removeAll { $0.metric == .okRatio && $0.labels[.region] == nil }
   }

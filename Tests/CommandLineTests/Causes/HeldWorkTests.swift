@@ -77,7 +77,7 @@ final class HeldWorkTests: XCTestCase {
     let report = try report("strategy: hubPull, placement: { wave: 1, soak: 8s }", fault: outage)
     let answer = report.answer.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     XCTAssertTrue(answer.contains("outage of their source"), answer)
-    XCTAssertFalse(answer.contains("while its cluster is down"), answer)
+    XCTAssertFalse(answer.contains("an outage of its cluster"), answer)
   }
 
   func testAnOutageAndTheCrashOfAnAgentAreTwoCauses() throws {

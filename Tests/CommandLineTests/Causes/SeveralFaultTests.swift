@@ -96,6 +96,29 @@ final class SeveralFaultTests: XCTestCase {
     XCTAssertEqual(both.cause(of: "lagLongest")?.period?.faults, [1, 2])
   }
 
+  func testTheLesserLagOfOneFaultDoesNotDisplaceTheLongerLagOfAnother() throws {
+    let report = try report(
+      Self.federated, loads: "from: everywhere, \(Self.steady)",
+      faults: "at: 5s, for: 15s, kind: regionLoss, region: lis",
+      "at: 45s, for: 15s, kind: linkDelay, between: [osl, waw], rtt: 2s")
+    let words = report.screen.replacing(/\s+/, with: " ")
+    XCTAssertTrue(words.contains(/lis is lost, the replication lag reaches 2/), report.screen)
+    XCTAssertTrue(words.contains(/45 s, the replication lag reaches 1(\.\d)? s/), report.screen)
+    XCTAssertTrue(words.contains("Sync p50 pools all sources."), report.screen)
+  }
+
+  /// Copies pile up behind the slow disk, and are then applied in one short transaction.
+  func testAWaitForASlowDiskIsNotBlamedOnTheManyKeysThatFollowIt() throws {
+    let report = try report(
+      Self.federated.replacing("perRegion: 1", with: "perRegion: 3"),
+      loads: "from: everywhere, arrivals: { poisson: 10/s }",
+      faults: "at: 20s, for: 20s, kind: slowDisk, target: waw, group: waw, extra: 200ms")
+    let cause = try XCTUnwrap(report.cause(of: "writeMedianInFault"), report.screen)
+    XCTAssertEqual(cause.kind, "slowDisk", report.screen)
+    let manyKeys = cause.parts.filter { $0.cause.contains("many keys") }
+    XCTAssertLessThan(manyKeys.reduce(0) { $0 + $1.amount }, cause.total / 100, report.screen)
+  }
+
   func testSerializableReadsDoNotHideTheOutageOfLinearizableOnes() throws {
     let report = try report(
       loads: "from: osl, operation: linearizableGet, \(Self.steady)",

@@ -110,6 +110,91 @@ final class TableByRegionCommandTests: XCTestCase {
     XCTAssertTrue(screen.contains(/us-west-2 \(lost\) (\S+ ms ){4}> 3\d s > 31 s/), screen)
   }
 
+  /// Compares a stretched cluster with a federation under `faults`.
+  private func comparison(under faults: String) throws -> String {
+    let world = """
+      duration: 80s
+      regions: [us-east-1, us-west-2, eu-west-1]
+      load: { from: everywhere, mix: { put: 1, linearizableGet: 1 }, arrivals: { poisson: 10/s } }
+      faults: [\(faults)]
+
+      """
+    let members = "members: { us-east-1: 1, us-west-2: 1, eu-west-1: 1 }, leader: us-east-1"
+    let federation = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: peerWatch }"
+    var screen = ""
+    try withFolder { folder in
+      try write(world + "groups: [{ name: etcd, \(members) }]", to: "\(folder)/one.yaml")
+      try write(world + federation, to: "\(folder)/fed.yaml")
+      let command = "fedsim compare one.yaml fed.yaml --seeds 1..3"
+      screen = try Programs.fastest().run(command, in: folder).output
+    }
+    return screen
+  }
+
+  func testAWideComparisonKeepsTheBlockOfItsFault() throws {
+    try LongRun.require()
+    let screen = try comparison(under: "{ at: 15s, for: 30s, kind: regionLoss, region: us-east-1 }")
+    XCTAssertTrue(screen.contains(/\nWhen us-east-1 is lost\n/), screen)
+    XCTAssertTrue(screen.contains(/\nfed +us-east-1 \(lost\) +-+ no answer -+/), screen)
+    XCTAssertFalse(screen.contains(/\d,\d{3} ms/), screen)
+    // The changes for the lost region wait for 30 s, but nobody could have read them there.
+    let words = screen.replacing(/\s+/, with: " ")
+    XCTAssertTrue(words.contains("The price is that fed takes"), screen)
+    XCTAssertFalse(words.contains(/at worst 3\d s/), screen)
+  }
+
+  func testWithSeveralFaultsThePictureIsOfARemainingRegion() throws {
+    try LongRun.require()
+    let screen = try comparison(
+      under: "{ at: 15s, for: 15s, kind: regionLoss, region: us-east-1 }, "
+        + "{ at: 55s, for: 20s, kind: linkDelay, between: [us-west-2, eu-west-1], rtt: 500ms }")
+    XCTAssertTrue(screen.contains(/Successful API requests in (us-west-2|eu-west-1)/), screen)
+    XCTAssertTrue(screen.contains(/\nWhen the round-trip time .* is 500 ms\n/), screen)
+  }
+
+  func testTheLagToALostRegionStandsUnderItsFault() throws {
+    try LongRun.require()
+    let federation = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: peerWatch }"
+    let text = Self.sites.replacing(/groups: .*/, with: federation)
+      .replacing("from: everywhere", with: "from: ams")
+      .replacing("faults: [", with: "faults: [{ at: 2s, for: 3s, kind: partition, isolate: waw }, ")
+    let screen = try run("run", [], on: text).output
+    XCTAssertTrue(screen.contains(/When fra is lost fra \(lost\) - - - 2\d s/), screen)
+  }
+
+  func testANarrowTableKeepsTheReadsAndNamesTheColumnThatItDrops() throws {
+    let text = Self.sites.replacing("operation: put", with: "mix: { put: 1, linearizableGet: 1 }")
+      .replacing("50s", with: "15s")
+    let narrow = try run("run", ["--width", "40"], on: text).output
+    XCTAssertTrue(narrow.contains("write read p50 p50 downtime"), narrow)
+    XCTAssertTrue(narrow.contains("A wider terminal has write p99."), narrow)
+    let markdown = try run("run", ["--width", "40", "--format", "markdown"], on: text).output
+    XCTAssertTrue(markdown.contains(/write p50 *\| *write p99 *\| *read p50/), markdown)
+  }
+
+  func testTheVerdictOnUsersCountsTheOtherRegionsThatAreDown() throws {
+    try LongRun.require()
+    let text = """
+      kubernetes:
+        controlPlane: { eu-west-1: 1, eu-central-1: 1, us-east-1: 1 }
+        nodes: { eu-west-1: 3, eu-central-1: 3, us-east-1: 3 }
+      services: [{ name: shop, replicas: 9, globalBalancer: anycast }]
+      load: { from: everywhere, operation: call, arrivals: { poisson: 10/s } }
+      faults: [{ at: 30s, for: 2m, kind: regionLoss, region: us-east-1 }]
+      """
+    for seed in ["1", "2", "3"] {
+      let screen = try run("run", ["--seeds", seed], on: text).output
+      XCTAssertTrue(screen.contains(/in us-east-1, one of 3 affected regions,/), screen)
+    }
+  }
+
+  func testWatchersHaveNoDowntimeAndTheirFaultIsToldOnce() throws {
+    let text = Self.sites.replacing(/operation: put.*/, with: "operation: watch, clients: 1 }")
+    let screen = try run("run", [], on: text).output
+    XCTAssertTrue(screen.contains("ams - - - waw - - -"), screen)
+    XCTAssertEqual(screen.ranges(of: "In this run").count, 1, screen)
+  }
+
   func testTheLagOfOnePairOfClustersNamesBoth() throws {
     try LongRun.require()
     let federation = "groups: [{ name: local, perRegion: 1 }]\nfederation: { strategy: peerWatch }"

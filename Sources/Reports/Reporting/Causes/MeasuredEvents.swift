@@ -215,11 +215,9 @@ struct MeasuredEvents {
     let sentences: [String?] = [
       card.lagToDownCluster.map { lag in
         let region = outcome.withoutProvider(lag.filter[.to] ?? "")
-        let outage =
-          lag.awaitsOwnCluster(in: outcome)
-          ? " while its cluster is down" : ", including an outage of their source"
+        let cluster = lag.awaitsOwnCluster(in: outcome) ? "its cluster" : "their source"
         return "Changes for \(region) wait \(lag.isUnrecovered ? "at least" : "up to") "
-          + "\(PlainNumber.duration(lag.value ?? 0))\(outage)."
+          + "\(PlainNumber.duration(lag.value ?? 0)), including an outage of \(cluster)."
       },
       times(of: .fenced).map { _ in
         "A member cluster that loses contact with the hub stops its own workloads."

@@ -250,7 +250,7 @@ extension Headline {
       return claim
     }
     if row == .lagMedian, !card.showsHarm(row) {
-      let peak = card.showsHarm(.lagLongest) ? card[.lagLongest]?.bound : nil
+      let peak = card.showsHarm(.lagLongest) ? card.stated(.lagLongest)?.bound : nil
       let ending = peak.map { ", and at worst \(row.text(of: $0))" } ?? ""
       let clause = "\(names[design]) takes \(row.text(of: own)) to synchronize a change\(ending)"
       return .init(clause: clause, reason: nil, namesDesign: true)

@@ -85,6 +85,7 @@ struct Headline {
     where chosen.contains(row) || card.isUnended(row)
       || [.dataLoss, .callDowntime, .leasesLost, .leaseBlocks].contains(row)
     {
+      let first = findings.count
       for (index, claim) in statement.claims(about: row).enumerated() {
         var finding = VerdictLine(row, claim, after: findings.last?.reason)
         finding.isUnended = card.isUnended(row)
@@ -98,6 +99,10 @@ struct Headline {
         }
         if row == .leaseBlocks || ownFailures.contains(row) { finding.need = .wanted }
         findings.append(finding)
+        // The lesser figure of another period would mislead without the worst one.
+        if finding.need == .required, !findings[first].isRequired {
+          findings[first].need = .required
+        }
       }
     }
     let summary = ScoreRow.allCases.filter { $0.isNormal && $0.has(.essential) } + [.readMedian]

@@ -337,9 +337,9 @@ package struct Statement {
     }
     let alike = card.callOutages.filter { isAlike($0, outage) && hasSameUsers($0, outage) }
     if alike.map(self.region).distinct.count == all.count { return Self.everywhere }
-    guard let count = card[.regionsDown]?.value, count > 1, outage == card.longestCallOutage,
-      outage == card.mainCallOutage
-    else { return " in \(region)" }
+    guard let count = card[.regionsDown]?.value, count > 1, outage == card.mainCallOutage else {
+      return " in \(region)"
+    }
     return " in \(region), one of \(count) affected regions,"
   }
 
