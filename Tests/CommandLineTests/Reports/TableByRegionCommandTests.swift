@@ -188,6 +188,16 @@ final class TableByRegionCommandTests: XCTestCase {
     }
   }
 
+  func testTheDiagramOfARegionWithOnlyWorkersIsOfAnAPIWrite() throws {
+    try LongRun.require()
+    let text = """
+      duration: 40s
+      kubernetes: { controlPlane: us-east-1, nodes: { us-east-1: 3, eu-west-1: 3 } }
+      """
+    let screen = try run("run", [], on: text).output
+    XCTAssertTrue(screen.contains("the average API write from eu-west-1"), screen)
+  }
+
   func testWatchersHaveNoDowntimeAndTheirFaultIsToldOnce() throws {
     let text = Self.sites.replacing(/operation: put.*/, with: "operation: watch, clients: 1 }")
     let screen = try run("run", [], on: text).output

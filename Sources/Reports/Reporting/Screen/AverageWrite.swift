@@ -52,7 +52,7 @@ struct AverageWrite {
     isStretched = member != leader || leader != voter
     let names = outcome.regions.map(outcome.withoutProvider)
     subject =
-      "the average \(figure.metric == .apiWrite ? "etcd " : "")write from \(names[client])"
+      "the average \(figure.metric == .apiWrite ? "API " : "")write from \(names[client])"
       + (latency.outcome.runs.count < outcome.runs.count ? " with this leader" : "")
     diagram.lanes = stops.distinct.map {
       .init(id: $0, name: names[$0], role: $0 == leader ? "etcd leader" : "", rank: 0)
