@@ -68,10 +68,11 @@ struct FederationMetrics: Sendable {
         unassigned: unassigned, hadOutage: downtime > .zero)
       let slowdown = slowdowns.isEmpty ? nil : largestSlowdown(of: copy, slowdowns, engine)
       lagAccounts?.divide(copy, slowdown: slowdown, at: engine.now)
+      let addedDelay = slowdown?.added ?? .zero
       let change = LagPeriodFinder.Change(
         pair: copy.pair, made: acknowledged, lag: duration,
         obstacle: duration >= OutageMeter.shortestOutage ? lagAccounts?.mainObstacle : nil,
-        wasSlowed: slowdown?.added ?? .zero >= LagPeriodFinder.notableSlowdown)
+        wasSlowed: addedDelay >= LagPeriodFinder.notableSlowdown)
       var part = engine.disruptions.part(ofRequestFrom: acknowledged)
       part.position = lagPeriods.position(
         of: change, own: part.position, engine.disruptions.periods)

@@ -8,6 +8,8 @@ import FedsimText
 struct CellGrid {
   private typealias Cell = (span: Span, columns: Range<Int>)
 
+  private static let widestGap: Int = 3
+
   private let isNarrowed: Bool
   /// The width of each column, including the gap before it.
   private var widths: [Int] = []
@@ -24,7 +26,7 @@ struct CellGrid {
     let room = width - needed.reduce(0, +)
     guard room >= columns.count else { return nil }
     // The first cell needs the least room, because the labels beside it are ragged.
-    let gap = min(3, (room - 1) / max(1, columns.count - 1))
+    let gap = min(Self.widestGap, (room - 1) / max(1, columns.count - 1))
     widths = needed.map { $0 + gap }
     widths[0] = needed[0] + min(gap, room - gap * (columns.count - 1))
   }
@@ -36,9 +38,10 @@ struct CellGrid {
   func cells(of row: TableByRegion.Row) -> [Span] {
     unaligned(row).map { span, columns in
       let width = widths[columns].reduce(0, +)
-      let spare = columns.count > 1 ? max(0, width - span.text.count - 5) / 2 : 0
-      let rule = String(repeating: "-", count: spare)
-      let text = spare > 0 ? "\(rule) \(span.text) \(rule)" : span.text
+      // Dashes mark the extent of a joined cell. They leave two spaces and the widest gap free.
+      let spare = width - span.text.count - 2 - Self.widestGap
+      let dashes = String(repeating: "-", count: columns.count > 1 ? max(0, spare) / 2 : 0)
+      let text = dashes.isEmpty ? span.text : "\(dashes) \(span.text) \(dashes)"
       return Span(text.paddedLeft(to: width), span.style)
     }
   }

@@ -13,7 +13,7 @@ struct TableByRegion {
     let label: String
     /// A figure and a cell for each of the table's `columns`.
     let figures: [ScoreFigure?]
-    var cells: [Span]
+    let cells: [Span]
   }
 
   struct Block {
@@ -83,9 +83,11 @@ struct TableByRegion {
     columns.indices.contains { index in
       let column = columns[index]
       guard let figure = row.figures[index] else { return false }
-      // The totals of the only period are in the first block.
-      let isLong = row.cells[index].style == .harm || figure.excused >= 1_000_000_000
-      guard !column.isTotal else { return !isOnlyPeriod && isLong }
+      if column.isTotal {
+        // The totals of the only period are in the first block.
+        let awaitsDownCluster = figure.excused >= 1_000_000_000
+        return !isOnlyPeriod && (row.cells[index].style == .harm || awaitsDownCluster)
+      }
       guard
         column.quantity?.isRequest == true || phase == .fault && !isOnlyPeriod
           || !isLongestDelayHarm(column),

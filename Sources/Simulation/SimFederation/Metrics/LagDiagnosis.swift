@@ -64,8 +64,8 @@ struct LagDiagnosis: Sendable {
     return false
   }
 
-  /// Returns whether the way of `link` is cut, or a cluster on it lacks a quorum and starts no
-  /// member.
+  /// Returns whether the way of `link` is cut, or a cluster on it lacks a quorum and has no member
+  /// that is starting up.
   func isSevered(_ link: FederationLink, _ transport: FederationTransport, _ engine: Engine)
     -> Bool
   {

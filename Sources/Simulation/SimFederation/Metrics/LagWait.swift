@@ -25,7 +25,7 @@ package struct LagWait: Equatable, Sendable {
     }
   }
 
-  /// The obstacle that it is; nil if it ends with its fault, or needs none.
+  /// The kind of this wait; nil for travel, a slow link or disk, and a planned wait.
   package var obstacle: LagObstacle? {
     switch kind {
     case .lag(let cause) where cause.limitsThroughput && cause != .gossip: .queue

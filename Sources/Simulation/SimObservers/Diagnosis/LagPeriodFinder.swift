@@ -7,6 +7,9 @@ import FedsimSimKernel
 ///
 /// That is usually the period in which the change was made. But a watch can stay dead, or a queue
 /// full, long after its fault has ended, and a change can be in flight when its link is cut.
+///
+/// Changes must be passed in the order of their arrival. In a run with one period, every change
+/// keeps its own position.
 struct LagPeriodFinder: Sendable {
   /// The delay of a link or a disk from which it can fill a queue.
   static let notableSlowdown: SimDuration = .milliseconds(10)
@@ -89,7 +92,9 @@ struct LagPeriodFinder: Sendable {
 
     let isShared = sharesHub && change.hasLeftoverObstacle
     let backlog = isShared ? backlogOfHub : links[change.pair].backlog
-    guard let backlog, change.made < backlog.clearedAt, !isInterrupted || own.phase == .after else {
+    // A fault that cuts the link takes over any backlog while it is in force.
+    let isMadeDuringCut = isInterrupted && own.phase == .fault
+    guard let backlog, change.made < backlog.clearedAt, !isMadeDuringCut else {
       if own.phase == .fault || change.hasLeftoverObstacle { recordBacklog(of: change, in: own) }
       return own
     }
