@@ -188,14 +188,18 @@ final class TableByRegionCommandTests: XCTestCase {
     }
   }
 
-  func testTheDiagramOfARegionWithOnlyWorkersIsOfAnAPIWrite() throws {
+  func testTheDiagramAndTheVerdictOfKubernetesSayWhatTheirWriteCovers() throws {
     try LongRun.require()
     let text = """
       duration: 40s
       kubernetes: { controlPlane: us-east-1, nodes: { us-east-1: 3, eu-west-1: 3 } }
       """
     let screen = try run("run", [], on: text).output
-    XCTAssertTrue(screen.contains("the average API write from eu-west-1"), screen)
+    let remote = "average API write from eu-west-1 (without the API server's own time)"
+    XCTAssertEqual(screen.ranges(of: remote).count, 2, screen)
+    let spread = "controlPlane: { us-east-1: 2, eu-west-1: 1 }"
+    let stretched = try run("run", [], on: text.replacing("controlPlane: us-east-1", with: spread))
+    XCTAssertEqual(stretched.output.ranges(of: "average etcd write").count, 2, stretched.output)
   }
 
   func testWatchersHaveNoDowntimeAndTheirFaultIsToldOnce() throws {

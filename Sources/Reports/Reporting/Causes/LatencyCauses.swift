@@ -37,16 +37,16 @@ struct LatencyCauses {
     let period = outcome.isDisturbed ? "\(PeriodWords(outcome)[phase]), " : ""
     let (local, remote) = (split(operation, phase), nearestAPIServer(operation))
     guard let own = local ?? remote?.split else { return nil }
+    let (layer, omission) = scope(hasTripToAPIServer: local == nil)
     let noun =
-      (!isKubernetes ? "" : local == nil ? "API " : "etcd ")
-      + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
+      layer + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
     let isAverage = statistic == .mean || statistic == .p50 && own.waits.isEmpty
     // Each seed records the waits of its own median request, whereas a figure pools the seeds.
     let seeds = !isAverage && outcome.runs.count > 1 ? ", averaged over the seeds," : ""
     let subject =
       statistic == .p99
-      ? "\(period)the slowest 1% of \(noun)s\(origin) take"
-      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin)\(seeds) takes"
+      ? "\(period)the slowest 1% of \(noun)s\(origin)\(omission) take"
+      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin)\(omission)\(seeds) takes"
     var all = parts(of: own)
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"
@@ -69,6 +69,13 @@ struct LatencyCauses {
       found.compare(withUsual: parts(of: before))
     }
     return found
+  }
+
+  /// Returns the words before and after the name of a request that say what its waits cover. With
+  /// Kubernetes, they cover an API server's request to etcd, and any trip to that server.
+  func scope(hasTripToAPIServer: Bool) -> (layer: String, omission: String) {
+    guard isKubernetes else { return ("", "") }
+    return hasTripToAPIServer ? ("API ", " (without the API server's own time)") : ("etcd ", "")
   }
 
   /// The mean latency of serializable reads; nil if none is a range or leaves its region.
