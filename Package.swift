@@ -118,7 +118,7 @@ let package = Package(
     .executable(name: "bench", targets: ["fedsim-bench"]),
   ],
   targets: [
-    // Boxes for large values, a shared sort, and operations on buffers; `SimKernel` exports them.
+    // Boxes for large values, a shared sort, and operations on arrays; `SimKernel` exports them.
     library("Containers", on: "Kernel", .standard),
     // Simulated time, the event queue (`Agenda`), keyed random streams, the run digest.
     library("SimKernel", on: "Kernel", .standard, needs: ["Containers"]),
@@ -177,10 +177,15 @@ let package = Package(
       ]),
     // The rows by which every design is judged, and their definitions in terms of metrics.
     library("Scorecards", on: "Reports", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
-    // The report model, its renderers, the reports of each command, and the export formats.
+    // The report model, with its numbers, axes, diagrams and renderers. It knows no results.
+    library(
+      "Documents", on: "Reports", .unoptimized, needs: ["Containers", "Text", "JSON", "Statistics"]),
+    // The reports of each command, and the export formats.
     library(
       "Reporting", on: "Reports", .unoptimized,
-      needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans"]),
+      needs: [
+        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Documents",
+      ]),
 
     // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
     // and partitions; the arrivals, keys and endpoints of loads; and the records of a run.
@@ -291,7 +296,7 @@ let package = Package(
       "Advice", on: "Tools", .unoptimized,
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
-        "Federation", "LayoutSearch", "Text", "ScenarioFormat", "Reporting",
+        "Federation", "LayoutSearch", "Text", "ScenarioFormat", "Reporting", "Documents",
       ]),
     // `fedsim plan`, which generates scenarios and checks their results against requirements.
     library(
@@ -299,7 +304,7 @@ let package = Package(
       needs: [
         "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text", "Plans",
         "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation", "Reporting",
-        "Advice",
+        "Advice", "Documents",
       ]),
     // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
     // scenario with its call graph from them.
@@ -315,7 +320,7 @@ let package = Package(
       needs: [
         "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "KeyValue", "Federation",
         "ControlPlane", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
-        "Reporting",
+        "Reporting", "Documents",
       ]),
     // `fedsim play`: the edits that keys make, the runs that follow them, and the frames.
     library(
@@ -323,6 +328,7 @@ let package = Package(
       needs: [
         "Text", "JSON", "SimKernel", "RaftCore", "RaftHost", "KeyValue", "Federation", "Results",
         "Controllers", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Tracing",
+        "Documents",
       ]),
 
     // The worker pool, batches of runs, shards and the cache of kept runs.
@@ -336,7 +342,7 @@ let package = Package(
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Planning",
         "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
-        "Tracing", "Playing",
+        "Tracing", "Playing", "Documents",
       ]),
     // The main executable.
     program("fedsim", needs: ["Commands"]),
@@ -348,6 +354,7 @@ let package = Package(
         "Plans", "ScenarioFormat", "Experiments", "Validation", "Reporting", "Text", "JSON",
         "Conformance", "HostileWorld", "Linearizability", "Invariants", "Swarm", "ConsensusTesting",
         "RaftSubject", "RaftCore", "FederationSubject", "RaftText", "RaftHost", "Histories",
+        "Documents",
       ]),
     program(
       "fedsim-bench", path: "Benchmarks/bench",

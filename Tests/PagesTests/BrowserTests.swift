@@ -2,6 +2,7 @@ import FedsimResults
 import Foundation
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Pages in a real browser: nothing goes wrong, nothing sticks out, and scrubbing shows the moment.

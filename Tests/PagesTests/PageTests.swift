@@ -1,6 +1,7 @@
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 final class PageTests: XCTestCase {

@@ -4,6 +4,7 @@ import FedsimScorecards
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// What the pages of `run`, `compare`, `sweep` and `plan` must show.
@@ -13,7 +14,7 @@ final class ReportPageTests: XCTestCase {
   private func comparison() throws -> Report {
     let outcomes = try Samples.outcomes.get()
     return ScenarioReport(outcomes, Judgement.comparing(outcomes)).report(
-      in: ReportFrame(options, .html))
+      options, in: ReportFrame(options.display, .html))
   }
 
   /// Returns the text of a page without its tags.

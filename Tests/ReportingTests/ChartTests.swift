@@ -4,6 +4,7 @@ import FedsimTestSupport
 import FedsimText
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 final class ChartTests: XCTestCase {
@@ -40,11 +41,14 @@ final class ChartTests: XCTestCase {
   func testChartsGrowWithTheTerminal() {
     for kind in [ChartKind.percentiles, .cdf, .histogram, .timeline] {
       let sizes = [(80, 24), (160, 50)].map { width, height in
-        var options = ReportOptions(width: width, charset: .braille, charts: [kind])
-        options.height = height
-        let chart = TerminalCharts(outcomes: outcomes, judgements: [], frame: ReportFrame(options))
-          .lines(
-            kind)
+        var options = ReportOptions(
+          display: DisplayOptions(width: width, charset: .braille), charts: [kind])
+        options.display.height = height
+        let chart = TerminalCharts(
+          outcomes: outcomes, judgements: [], options: options, frame: ReportFrame(options.display)
+        )
+        .lines(
+          kind)
         return (width: chart.map(\.columns).max() ?? 0, height: chart.count)
       }
       XCTAssertTrue((70...80).contains(sizes[0].width), "\(kind) \(sizes)")

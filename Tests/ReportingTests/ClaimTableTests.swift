@@ -1,13 +1,14 @@
 import FedsimResults
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// A folder of scenarios that are held against published figures.
 final class ClaimTableTests: XCTestCase {
   private func text(_ outcomes: [Outcome]) -> String {
     ScenarioListReport(outcomes, outcomes.map { Judgement($0) }, exitCode: .done).rendered(
-      as: .terminal, ReportOptions(width: 80))
+      as: .terminal, ReportOptions(display: DisplayOptions(width: 80)))
   }
 
   private func outcome(_ limit: Int64) -> Outcome {

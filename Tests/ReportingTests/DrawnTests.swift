@@ -2,6 +2,7 @@ import FedsimResults
 import FedsimStatistics
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Rows and axes to the column as the specification of the terminal draws them.
@@ -19,7 +20,8 @@ final class DrawnTests: XCTestCase {
 
   private func rows(_ outcomes: [Outcome], width: Int) -> [Substring] {
     ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
-      as: .terminal, ReportOptions(width: width, charset: .braille, charts: [.table])
+      as: .terminal,
+      ReportOptions(display: DisplayOptions(width: width, charset: .braille), charts: [.table])
     ).split(separator: "\n")
   }
 

@@ -3,6 +3,7 @@ import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Whatever an outcome holds, a report is text of the width asked for and controls no terminal.
@@ -105,10 +106,12 @@ final class HostileTests: XCTestCase {
     for seed in LongRun.sample(UInt64(0)..<8, first: 2) {
       var random = SplitMix(state: seed)
       let outcomes = (0..<(2 + random.below(3))).map { _ in outcome(&random) }
-      let options = ReportOptions(
+      var display = DisplayOptions(
         width: 40 + random.below(161), charset: .allCases[random.below(3)],
-        timeUnit: .allCases[random.below(4)], accessible: random.below(4) == 0,
-        charts: ChartKind.allCases, by: random.below(2) == 0 ? .region : nil,
+        timeUnit: .allCases[random.below(4)])
+      display.accessible = random.below(4) == 0
+      let options = ReportOptions(
+        display: display, charts: ChartKind.allCases, by: random.below(2) == 0 ? .region : nil,
         noisePercent: random.below(30))
       let texts = [
         ScenarioReport([outcomes[0]], [Judgement(outcomes[0])]).rendered(as: .terminal, options),
@@ -116,7 +119,7 @@ final class HostileTests: XCTestCase {
       ]
       for text in texts {
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-          XCTAssertLessThanOrEqual(columns(line), options.width, "seed \(seed): \(line)")
+          XCTAssertLessThanOrEqual(columns(line), options.display.width, "seed \(seed): \(line)")
           XCTAssertFalse(line.hasSuffix(" "), "seed \(seed): \(line)")
         }
         let controls = text.unicodeScalars.filter {
@@ -155,17 +158,17 @@ final class HostileTests: XCTestCase {
       SampleOutcome.stretched(seeds: 1..<2), SampleOutcome.federated(seeds: 1..<2),
     ]
     let judgements = Judgement.comparing(outcomes)
-    var options = ReportOptions(charset: .braille)
+    var options = ReportOptions(display: DisplayOptions(charset: .braille))
     options.charts = ChartKind.allCases
     // Without color, curves are dashed so that they can be told apart.
     func withoutCurves(_ text: String) -> String {
       text.replacing(/[\u{2800}-\u{28FF}]/, with: " ").replacing(/\ +\n/, with: "\n")
     }
     let plain = ScenarioReport(outcomes, judgements).rendered(as: .terminal, options)
-    options.color = true
-    for theme in ReportOptions.Theme.allCases {
+    options.display.color = true
+    for theme in DisplayOptions.Theme.allCases {
       for has256 in [true, false] {
-        (options.theme, options.has256Colors) = (theme, has256)
+        (options.display.theme, options.display.has256Colors) = (theme, has256)
         let colored = ScenarioReport(outcomes, judgements).rendered(as: .terminal, options)
         let stripped = colored.split(separator: "\u{1B}", omittingEmptySubsequences: false)
           .enumerated().map { index, piece in

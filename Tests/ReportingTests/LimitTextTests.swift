@@ -1,6 +1,7 @@
 import FedsimResults
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// A reader who compares a printed value with its printed limit must reach the report's verdict.

@@ -4,6 +4,7 @@ import FedsimTestSupport
 import FedsimText
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 final class NumberTests: XCTestCase {
@@ -74,7 +75,7 @@ final class NumberTests: XCTestCase {
           XCTAssertLessThanOrEqual(number.count, 9, "\(value) \(quantity)")
         }
         XCTAssertLessThanOrEqual(Quantity.duration.text(value).count, 9, "\(value)")
-        for unit in ReportOptions.TimeUnit.allCases {
+        for unit in DisplayOptions.TimeUnit.allCases {
           let scale = Quantity.duration.scale(for: [value], unit: unit)
           XCTAssertLessThanOrEqual(scale.number(value).count, 9, "\(value) \(unit)")
         }

@@ -2,6 +2,7 @@ import FedsimResults
 import FedsimStatistics
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 final class OutcomeValueTests: XCTestCase {
@@ -129,7 +130,7 @@ final class OutcomeValueTests: XCTestCase {
     older.topology = ""
     func compared(_ outcomes: [Outcome]) -> String {
       ScenarioReport(outcomes, outcomes.map { Judgement($0) }).rendered(
-        as: .terminal, ReportOptions(width: 200))
+        as: .terminal, ReportOptions(display: DisplayOptions(width: 200)))
     }
     XCTAssertTrue(compared([newer, older]).contains("was saved by an older fedsim"))
     XCTAssertFalse(compared([older, older]).contains("older"))

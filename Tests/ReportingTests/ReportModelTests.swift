@@ -1,5 +1,6 @@
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// One report, rendered in every format.
@@ -7,7 +8,7 @@ final class ReportModelTests: XCTestCase {
   private struct Sample: Reportable {
     var extra: [ReportSection] = []
 
-    func report(in frame: ReportFrame) -> Report {
+    func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
       var table = ReportTable("name", labels: ["a"])
       table.add(.init(title: "value"), ["1"])
       var steps = ReportSection("Steps", [.list(["first"])])

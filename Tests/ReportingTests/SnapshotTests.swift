@@ -2,13 +2,14 @@ import FedsimResults
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Whole reports against files in testdata/. `.ci/update` rewrites them; the difference
 /// is reviewed like code.
 final class SnapshotTests: XCTestCase {
   private static let widths = [40, 80, 120]
-  private static let charsets = [ReportOptions.Charset.ascii, .braille]
+  private static let charsets = [DisplayOptions.Charset.ascii, .braille]
 
   private lazy var stretched = SampleOutcome.stretched(seeds: 1..<7, rules: Self.rules)
   private lazy var federated = SampleOutcome.federated(
@@ -64,7 +65,7 @@ final class SnapshotTests: XCTestCase {
     for width in Self.widths {
       for charset in Self.charsets {
         let options = ReportOptions(
-          width: width, charset: charset,
+          display: DisplayOptions(width: width, charset: charset),
           charts: [.summary, .percentiles, .cdf, .histogram, .timeline, .leaders, .heatmap, .why],
           by: .region)
         try check(
@@ -81,7 +82,7 @@ final class SnapshotTests: XCTestCase {
       for charset in Self.charsets {
         try check(
           ScenarioReport(outcomes, judgements).rendered(
-            as: .terminal, ReportOptions(width: width, charset: charset)),
+            as: .terminal, ReportOptions(display: DisplayOptions(width: width, charset: charset))),
           "compare-\(width)-\(charset)", width: width)
       }
     }
@@ -97,7 +98,8 @@ final class SnapshotTests: XCTestCase {
       let outcomes = Array(all.prefix(count))
       try check(
         ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
-          as: .terminal, ReportOptions(width: width, charset: .braille, charts: [.table])),
+          as: .terminal,
+          ReportOptions(display: DisplayOptions(width: width, charset: .braille), charts: [.table])),
         "table-of-\(count)-\(width)", width: width)
     }
   }
@@ -118,8 +120,9 @@ final class SnapshotTests: XCTestCase {
     }
     outcome.runs[0].timeline = SampleOutcome.timeline
     let judgement = Judgement(outcome)
-    for (width, charset) in [(40, ReportOptions.Charset.ascii), (80, .ascii), (80, .braille)] {
-      let options = ReportOptions(width: width, charset: charset, charts: [.staleness])
+    for (width, charset) in [(40, DisplayOptions.Charset.ascii), (80, .ascii), (80, .braille)] {
+      let options = ReportOptions(
+        display: DisplayOptions(width: width, charset: charset), charts: [.staleness])
       try check(
         ScenarioReport([outcome], [judgement]).rendered(as: .terminal, options),
         "staleness-\(width)-\(charset)", width: width)

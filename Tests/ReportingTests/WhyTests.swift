@@ -3,6 +3,7 @@ import FedsimScorecards
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 final class WhyTests: XCTestCase {
@@ -36,8 +37,8 @@ final class WhyTests: XCTestCase {
             random.below(3) == 0 ? 0 : Int64(random.below(limit))
           })
       }
-      for unit in [ReportOptions.TimeUnit.auto, .microseconds, .seconds] {
-        let frame = ReportFrame(ReportOptions(width: 120, timeUnit: unit))
+      for unit in [DisplayOptions.TimeUnit.auto, .microseconds, .seconds] {
+        let frame = ReportFrame(DisplayOptions(width: 120, timeUnit: unit))
         let lines = LatencyComponentTable(columns: columns, frame: frame).lines(caption: "WHY")
         for index in columns.indices where columns[index].parts.contains(where: { $0 > 0 }) {
           let (parts, total) = shown(lines, column: index)
@@ -91,9 +92,10 @@ final class WhyTests: XCTestCase {
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     (outcome.runs[0].attributions, outcome.runs[0].records) = ([], [])
     XCTAssertEqual(
-      TimeBreakdownChart(outcomes: [outcome], frame: ReportFrame(ReportOptions())).lines(), [])
+      TimeBreakdownChart(outcomes: [outcome], frame: ReportFrame(DisplayOptions())).lines(), [])
     XCTAssertEqual(
-      TimeBreakdownChart(outcomes: [outcome, outcome], frame: ReportFrame(ReportOptions())).lines(),
+      TimeBreakdownChart(outcomes: [outcome, outcome], frame: ReportFrame(DisplayOptions()))
+        .lines(),
       [])
   }
 

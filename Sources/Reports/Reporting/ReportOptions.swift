@@ -1,30 +1,10 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
 
-/// The options for drawing a report.
+/// What a report shows, and how it is drawn.
 public struct ReportOptions: Equatable, Sendable {
-  public enum Charset: String, CaseIterable, Sendable { case ascii, block, braille }
-  public enum Theme: String, CaseIterable, Sendable { case dark, light, mono }
-  public enum TimeUnit: String, CaseIterable, Sendable {
-    case auto
-    case microseconds = "us"
-    case milliseconds = "ms"
-    case seconds = "s"
-  }
-
-  /// The number of columns of the widest line. Reports limit it to the range 40 to 200.
-  public var width: Int = 80
-  /// The rows of the terminal; nil for a pipe or a file.
-  public var height: Int?
-  public var charset: Charset = .ascii
-  /// Whether SGR codes are written; without, no escape byte is.
-  public var color: Bool = false
-  /// False on terminals with 16 colours.
-  public var has256Colors: Bool = true
-  public var theme: Theme = .dark
-  public var timeUnit: TimeUnit = .auto
-  /// Every chart as a table, nothing drawn.
-  public var accessible: Bool = false
+  package var display: DisplayOptions = DisplayOptions()
   /// The charts to draw, in order; nil for the report's own choice.
   public var charts: [ChartKind]?
   /// Splits the rows of tables by this label.

@@ -1,6 +1,8 @@
+import FedsimDocuments
 import FedsimReporting
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 extension Advice {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 import FedsimResults
 import FedsimScorecards
@@ -18,16 +19,18 @@ struct PlanScreen {
   /// The most words of a verdict.
   static let maxWords: Int = 120
 
-  static func commandSection(in frame: ReportFrame) -> ReportSection {
-    let command = frame.options.commandLine
+  static func commandSection(_ options: ReportOptions) -> ReportSection {
+    let command = options.commandLine
     return ReportSection(
       "The command that made this page", in: [.html], command.isEmpty ? [] : [.code(command)])
   }
 
   /// Returns the sections of the report. `pictures` follow the scorecard on a web page.
-  func sections(pictures: [ReportSection], in frame: ReportFrame) -> [ReportSection] {
+  func sections(pictures: [ReportSection], _ options: ReportOptions, in frame: ReportFrame)
+    -> [ReportSection]
+  {
     let paragraphs = ReportBlock.paragraphs(verdict)
-    if frame.format == .terminal, frame.options.charts?.isEmpty != false {
+    if frame.format == .terminal, options.charts?.isEmpty != false {
       return [ReportSection("", firstScreen(frame))]
     }
     let lists = details.filter { !$0.items.isEmpty }.map { title, items in
@@ -44,7 +47,7 @@ struct PlanScreen {
       ReportSection(in: [.markdown], paragraphs), ReportSection("Scorecard", designs + tables),
     ]
       + pictures + lists + [
-        ReportSection(in: [.terminal], paragraphs), Self.commandSection(in: frame),
+        ReportSection(in: [.terminal], paragraphs), Self.commandSection(options),
       ]
   }
 

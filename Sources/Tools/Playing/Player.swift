@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimExperiments
 import FedsimPlans
 import FedsimReporting
@@ -213,7 +214,7 @@ package final class Player {
   // MARK: Output
 
   /// Returns the lines of a screen of this size. Without `rows`, nothing needs to be scrolled.
-  package func frame(columns: Int, rows: Int?, charset: ReportOptions.Charset) -> [Line] {
+  package func frame(columns: Int, rows: Int?, charset: DisplayOptions.Charset) -> [Line] {
     var shown = view
     let isFarBehind =
       runs.count < scenarios.count || runs.contains { now - $0.reached > .seconds(1) }

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 import XCTest
 
@@ -48,7 +49,7 @@ final class TerminalDecisionTests: XCTestCase {
       TerminalColor.decide(.always, theme: .mono, for: terminal, in: ProcessEnvironment()), .none)
 
     do {
-      let table: [(CharsetChoice, isTerminal: Bool, String, ReportOptions.Charset, line: Int)] = [
+      let table: [(CharsetChoice, isTerminal: Bool, String, DisplayOptions.Charset, line: Int)] = [
         (.auto, true, "LANG=en_US.UTF-8", .braille, #line),
         (.auto, true, "LANG=C.utf8", .braille, #line),
         (.auto, false, "LANG=en_US.UTF-8", .ascii, #line),
@@ -70,7 +71,7 @@ final class TerminalDecisionTests: XCTestCase {
         (.ascii, true, "LANG=en_US.UTF-8", .ascii, #line),
       ]
       for (choice, isTerminal, text, expected, line) in table {
-        let found = ReportOptions.Charset.decide(
+        let found = DisplayOptions.Charset.decide(
           choice, for: isTerminal ? terminal : .pipe,
           in: ProcessEnvironment(variables: variables(text)))
         XCTAssertEqual(found, expected, "line \(line)")

@@ -5,6 +5,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// The summary at the top of a report names the real cause of a problem, and no false one.
@@ -96,7 +97,7 @@ final class AnswerTests: XCTestCase {
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)
       let outcome = try plan.simulated()
       let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
-        as: .terminal, ReportOptions(width: 120)
+        as: .terminal, ReportOptions(display: DisplayOptions(width: 120))
       )
       .replacing(/\s+/, with: " ")
       for words in one.says { XCTAssertTrue(screen.contains(words), screen, line: one.line) }

@@ -2,6 +2,7 @@ import FedsimResults
 import FedsimStatistics
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// How charts draw given figures, without any simulation.
@@ -21,7 +22,7 @@ final class SweepChartTests: XCTestCase {
       title: "", paths: ["x"], designs: designs.map(\.key),
       columns: [SweepData.Column(.number(.writeLatency, .p50, .none))], rows: rows, summary: [])
     data.charted = designs.indices.map { .init(design: $0, column: 0) }
-    let screen = data.rendered(as: .terminal, ReportOptions(width: width))
+    let screen = data.rendered(as: .terminal, ReportOptions(display: DisplayOptions(width: width)))
     return String(screen.split(separator: "\n\n")[0])
   }
 
@@ -80,7 +81,9 @@ final class SweepChartTests: XCTestCase {
         title: "", paths: ["x"], designs: designs, columns: [column], rows: rows, summary: [])
       data.charted = designs.indices.map { .init(design: $0, column: 0) }
       for width in 60...100 {
-        let chart = data.rendered(as: .terminal, ReportOptions(width: width)).split(
+        let chart = data.rendered(
+          as: .terminal, ReportOptions(display: DisplayOptions(width: width))
+        ).split(
           separator: "\n\n")[0]
         XCTAssertEqual(chart.ranges(of: "10.3 s").count, designs.count, String(chart))
       }

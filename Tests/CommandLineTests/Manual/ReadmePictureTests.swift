@@ -7,6 +7,7 @@ import Foundation
 import XCTest
 
 @testable import FedsimCommands
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Draws the README's pictures from the program's real output. `.ci/update` writes them.
@@ -37,8 +38,8 @@ final class ReadmePictureTests: XCTestCase {
     let outcomes = try names.map { name in
       try ResultFile.decode(Array(Data(contentsOf: results.appending(path: "\(name).result.json"))))
     }
-    var options = ReportOptions(width: 80)
-    options.height = 24
+    var options = ReportOptions(display: DisplayOptions(width: 80))
+    options.display.height = 24
     options.scenarioArguments = names.map { ["scenarios/\($0).json"] }
     let screen = ScenarioReport(outcomes, Judgement.comparing(outcomes))
       .rendered(as: .terminal, options)
@@ -57,7 +58,7 @@ final class ReadmePictureTests: XCTestCase {
     }
     let player = try Player(scenarios)
     var options = ReportOptions.plain
-    (options.color, options.charset) = (true, .block)
+    (options.display.color, options.display.charset) = (true, .block)
     var frames: [[String]] = []
     for second in 1...29 {
       try player.work()
@@ -68,7 +69,7 @@ final class ReadmePictureTests: XCTestCase {
       try player.type(Self.keys[second] ?? "")
       guard second >= 9 else { continue }
       let lines = player.frame(columns: 80, rows: 24, charset: .block)
-      frames.append(lines.map(LineRenderer(options).text))
+      frames.append(lines.map(LineRenderer(options.display).text))
     }
     XCTAssertTrue(frames[9].joined().contains("stale"), frames[9].joined(separator: "\n"))
     try check(TerminalPicture.animation(frames, stillIndex: 9), isSavedAs: "play.svg")

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimExperiments
 import FedsimPlans
 import FedsimPlaying
@@ -78,7 +79,7 @@ final class PlayPropertyTests: XCTestCase {
 
   private func checkFrame(of player: Player, _ draws: inout Draws) {
     for (columns, rows) in [(80, 24), (draws.int(in: 0...200), draws.int(in: 0...50))] {
-      let charset = draws.pick(ReportOptions.Charset.allCases)
+      let charset = draws.pick(DisplayOptions.Charset.allCases)
       let lines = player.frame(columns: columns, rows: rows, charset: charset)
       XCTAssertLessThanOrEqual(lines.count, rows)
       for line in lines {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimPlaying
 import FedsimReporting
 import FedsimScenarioFormat

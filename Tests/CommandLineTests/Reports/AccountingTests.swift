@@ -10,6 +10,7 @@ import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimExperiments
 @testable import FedsimReporting
 
@@ -73,7 +74,7 @@ final class AccountingTests: XCTestCase {
       let outdated = outdatedObjects(in: world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
       let report = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
-        as: .terminal, ReportOptions(width: 120, charts: [.answer]))
+        as: .terminal, ReportOptions(display: DisplayOptions(width: 120), charts: [.answer]))
       let first = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions())
       XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)

@@ -6,6 +6,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// The findings about a federation that a report includes by default.
@@ -28,7 +29,7 @@ final class FederationAnswerTests: XCTestCase {
 
   private func report(of outcome: Outcome) -> String {
     ScenarioReport([outcome], [Judgement(outcome)]).rendered(
-      as: .terminal, ReportOptions(width: 80, charts: [.answer])
+      as: .terminal, ReportOptions(display: DisplayOptions(width: 80), charts: [.answer])
     )
     .replacing(/\s+/, with: " ")
   }
@@ -86,7 +87,7 @@ final class FederationAnswerTests: XCTestCase {
     try LongRun.require()
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
-    var options = ReportOptions(width: 120, charts: [.answer])
+    var options = ReportOptions(display: DisplayOptions(width: 120), charts: [.answer])
     options.pricePerGigabyte = 20_000
     let text = ScenarioReport(all, Judgement.comparing(all)).rendered(as: .terminal, options)
     let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }

@@ -7,6 +7,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimExperiments
 @testable import FedsimReporting
 
@@ -61,7 +62,7 @@ final class FirstScreenTests: XCTestCase {
       let (result, probe) = try run(experiment.plan, seed: UInt64(number))
       let outcome = experiment.plan.outcome(of: [result])
       let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
-        as: .terminal, ReportOptions(width: 120))
+        as: .terminal, ReportOptions(display: DisplayOptions(width: 120)))
       try check(
         outcome, screen, Self.met(probe, fault: Double(start)), "\(fault)\n\(topology)\n\(screen)")
     }

@@ -7,6 +7,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Every operation has its figures in every period, on screens and in comparisons.

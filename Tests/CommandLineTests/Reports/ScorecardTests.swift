@@ -4,6 +4,7 @@ import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// Properties of the default report over random scenarios of all designs.

@@ -6,6 +6,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimCommands
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// A first screen answers its scenario, and shows why.

@@ -7,6 +7,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// The table by region has the figures that expectations judge, in columns that only the scenario

@@ -3,6 +3,7 @@ import FedsimScorecards
 import FedsimText
 import XCTest
 
+@testable import FedsimDocuments
 @testable import FedsimReporting
 
 /// What must hold for the first screen of any scenario or comparison.
@@ -11,7 +12,7 @@ enum ScreenRules {
   @discardableResult
   static func check(_ outcomes: [Outcome], _ context: String = "") throws -> String {
     let report = ScenarioReport(outcomes, Judgement.comparing(outcomes))
-    let screen = report.rendered(as: .terminal, ReportOptions(width: 80))
+    let screen = report.rendered(as: .terminal, ReportOptions(display: DisplayOptions(width: 80)))
     let (summary, context) = (ReportSummary(outcomes), "\(context)\n\(screen)")
     let maxLines = FirstScreen.maxLines + FirstScreen.maxLinesForRows
     XCTAssertLessThanOrEqual(screen.count { $0 == "\n" }, maxLines, context)
@@ -50,8 +51,8 @@ enum ScreenRules {
     _ report: ScenarioReport, _ verdict: Conclusion, whole: String, _ context: String
   ) {
     func screen(rows: Int) -> String {
-      var options = ReportOptions(width: 80)
-      options.height = rows
+      var options = ReportOptions(display: DisplayOptions(width: 80))
+      options.display.height = rows
       return report.rendered(as: .terminal, options)
     }
     func height(_ text: String) -> Int { text.count { $0 == "\n" } }

@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimReporting
+import FedsimSimKernel
 
 /// The options that every subcommand takes, before or after its name.
 package struct GlobalOptions: Sendable {
@@ -19,7 +21,7 @@ package struct GlobalOptions: Sendable {
   )
   package static let color = ValueOption<When>(
     oneOf: "--color <when>", "When to use color: auto, always or never. (default: auto)")
-  package static let theme = ValueOption<ReportOptions.Theme>(
+  package static let theme = ValueOption<DisplayOptions.Theme>(
     oneOf: "--theme <theme>", "Color theme: dark, light or mono. (default: dark)")
   package static let charset = ValueOption<CharsetChoice>(
     oneOf: "--charset <set>",
@@ -27,7 +29,7 @@ package struct GlobalOptions: Sendable {
   package static let width = ValueOption<Int>(
     "--width <columns>", "Output width, 40 to 200. (default: the terminal's width, or 80)",
     in: TerminalWidth.range)
-  package static let timeUnit = ValueOption<ReportOptions.TimeUnit>(
+  package static let timeUnit = ValueOption<DisplayOptions.TimeUnit>(
     oneOf: "--time-unit <unit>", "Unit for durations in reports: auto, us, ms or s. (default: auto)"
   )
   package static let progress = ValueOption<ProgressChoice>(
@@ -55,10 +57,10 @@ package struct GlobalOptions: Sendable {
   package var toolFormat: ToolFormat?
   package var output: String?
   package var color: When
-  package var theme: ReportOptions.Theme
+  package var theme: DisplayOptions.Theme
   package var charset: CharsetChoice
   package var width: Int?
-  package var timeUnit: ReportOptions.TimeUnit
+  package var timeUnit: DisplayOptions.TimeUnit
   package var progress: ProgressChoice
   package var isAccessible: Bool
   package var isQuiet: Bool

@@ -1,6 +1,7 @@
 import FedsimReporting
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// The options of `fedsim compare`.
 struct CompareOptions: Sendable {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
@@ -139,7 +140,7 @@ package struct ExplainCommand: Subcommand {
         "No file, scenario key, metric or code is called '\(path)'. "
           + (hint ?? "'fedsim explain scenario' lists the keys."))
     }
-    let width = min(100, context.reportOptions(isFile: false).width)
+    let width = min(100, context.reportOptions(isFile: false).display.width)
     let found =
       entries.count > 3
       ? "'\(path)' matches several entries:\n\n"

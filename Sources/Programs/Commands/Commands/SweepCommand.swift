@@ -2,6 +2,7 @@ import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
+import FedsimSimKernel
 import FedsimText
 
 /// `fedsim sweep`: simulates up to four scenarios with several values of one or two settings, or

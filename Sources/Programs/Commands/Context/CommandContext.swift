@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
@@ -104,7 +105,7 @@ package struct CommandContext: Sendable {
     // A page does not depend on the terminal to which it is printed.
     let text = render(format, isFile || format == .html)
     guard format == .text else { return text }
-    let hasColor = reportOptions(isFile: isFile).color
+    let hasColor = reportOptions(isFile: isFile).display.color
     let parts = text.unicodeScalars.split(separator: "\u{1B}", omittingEmptySubsequences: false)
     return parts.enumerated().map { index, part in
       let final = part.dropFirst().first { $0 != ";" && !("0"..."9" ~= $0) }

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 
 extension CommandContext {
@@ -8,13 +9,15 @@ extension CommandContext {
     let color = TerminalColor.decide(
       isFile && options.color == .auto ? .never : options.color, theme: options.theme,
       for: stream, in: surroundings)
+    var display = DisplayOptions()
+    display.charset = DisplayOptions.Charset.decide(options.charset, for: stream, in: surroundings)
+    (display.color, display.has256Colors) = (color != .none, color != .sixteen)
+    (display.theme, display.timeUnit) = (options.theme, options.timeUnit)
+    display.accessible = options.isAccessible
+    display.width = width(isFile: isFile)
+    display.height = stream.rows
     var report = ReportOptions.plain
-    report.charset = ReportOptions.Charset.decide(options.charset, for: stream, in: surroundings)
-    (report.color, report.has256Colors) = (color != .none, color != .sixteen)
-    (report.theme, report.timeUnit) = (options.theme, options.timeUnit)
-    report.accessible = options.isAccessible
-    report.width = width(isFile: isFile)
-    report.height = stream.rows
+    report.display = display
     return report
   }
 }

@@ -1,4 +1,5 @@
 import FedsimClusterImport
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimExperiments
 import FedsimPlans
 import FedsimPlaying
@@ -129,7 +130,7 @@ package struct PlayCommand: Subcommand {
     player.pause(at: .zero + time)
     try simulateWithProgress(player, in: context)
     try context.publish { _, isFile in
-      let options = context.reportOptions(isFile: isFile)
+      let options = context.reportOptions(isFile: isFile).display
       let lines = player.frame(columns: options.width, rows: nil, charset: options.charset)
       return lines.map { LineRenderer(options).text(of: $0) + "\n" }.joined()
     }

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimPlans
 import FedsimPlaying
 import FedsimReporting
@@ -13,7 +14,7 @@ final class PlaySession {
 
   private let player: Player
   private let context: CommandContext
-  private var options: ReportOptions
+  private var options: DisplayOptions
   /// The lines that the screen shows, and its size; nil if it must be drawn anew.
   private var drawn: (lines: [Line], size: LiveTerminal.Size)?
   /// The start of an escape sequence whose rest has not arrived yet.
@@ -23,7 +24,7 @@ final class PlaySession {
 
   init(_ player: Player, _ context: CommandContext) {
     (self.player, self.context) = (player, context)
-    options = context.reportOptions(isFile: false)
+    options = context.reportOptions(isFile: false).display
     player.save = { [unowned self] in save($0) }
   }
 

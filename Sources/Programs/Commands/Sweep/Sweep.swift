@@ -1,8 +1,10 @@
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
+import FedsimSimKernel
 import FedsimText
 
 /// Runs a sweep: first a grid of values, and then the values that narrow down where an expectation

@@ -1,6 +1,7 @@
+import FedsimDocuments
 import FedsimReporting
 
-extension ReportOptions.Charset {
+extension DisplayOptions.Charset {
   /// Returns the glyphs that a stream can show. A pipe gets ASCII, and so does a terminal whose
   /// locale is not UTF-8, or is Japanese, Korean or Chinese, where block glyphs may be two columns
   /// wide. A terminal without any locale, as in a container, gets block characters. So do the
@@ -8,7 +9,7 @@ extension ReportOptions.Charset {
   package static func decide(
     _ choice: CharsetChoice, for stream: ProcessEnvironment.Stream,
     in surroundings: ProcessEnvironment
-  ) -> ReportOptions.Charset {
+  ) -> DisplayOptions.Charset {
     switch choice {
     case .braille: return .braille
     case .block: return .block

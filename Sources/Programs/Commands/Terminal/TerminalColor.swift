@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 
 /// Whether and how a stream is coloured.
@@ -8,7 +9,7 @@ package enum TerminalColor: Sendable, Hashable {
   /// beats `CLICOLOR=0` and `TERM=dumb` (https://bixense.com/clicolors) beats whether it is a
   /// terminal. The mono theme has no colours.
   package static func decide(
-    _ choice: When, theme: ReportOptions.Theme, for stream: ProcessEnvironment.Stream,
+    _ choice: When, theme: DisplayOptions.Theme, for stream: ProcessEnvironment.Stream,
     in surroundings: ProcessEnvironment
   ) -> TerminalColor {
     guard theme != .mono, isOn(choice, for: stream, in: surroundings) else { return .none }

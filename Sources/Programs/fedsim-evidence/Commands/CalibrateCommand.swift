@@ -1,4 +1,5 @@
 import FedsimCommands
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
@@ -203,7 +204,7 @@ struct CalibrateCommand: Subcommand {
     let totals = CalibrationTotals(reports)
     try context.publish { format, isFile in
       if format == .json { return CalibrationDocument.text(reports, totals, systems) }
-      let text = CalibrationText(isColored: context.reportOptions(isFile: isFile).color)
+      let text = CalibrationText(isColored: context.reportOptions(isFile: isFile).display.color)
       let tables = systems.filter { !$0.files.isEmpty }.map { $0.text(isColored: text.isColored) }
       return tables.joined(separator: "\n")
         + reports.map { text.text($0) + "\n" }.joined()

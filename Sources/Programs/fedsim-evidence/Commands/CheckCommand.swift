@@ -1,5 +1,6 @@
 import ConsensusTesting
 import FedsimCommands
+import FedsimDocuments
 import FedsimFederationSubject
 import FedsimHostileWorld
 import FedsimRaftSubject
@@ -210,7 +211,7 @@ struct CheckCommand: Subcommand {
       if format == .json { return CheckDocument.text(summary, story, campaign: campaign) }
       guard let story else { return text }
       let report = FailureReport(
-        story.example, hasColor: context.reportOptions(isFile: isFile).color,
+        story.example, hasColor: context.reportOptions(isFile: isFile).display.color,
         width: context.width(isFile: isFile))
       return text + (text.isEmpty ? "" : "\n") + report.text + "\n" + again(story)
     }

@@ -1,5 +1,6 @@
 import ConsensusTesting
 import FedsimCommands
+import FedsimDocuments
 import FedsimHostileWorld
 import FedsimReporting
 import FedsimResults
@@ -49,7 +50,7 @@ struct ReplayCommand: Subcommand {
       return .done
     }
     try context.publish { _, isFile in
-      let color = context.reportOptions(isFile: isFile).color
+      let color = context.reportOptions(isFile: isFile).display.color
       return FailureReport(
         kept.example(finding, result), hasColor: color, width: context.width(isFile: isFile)
       ).text + "\n\n"

@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// Warnings and ranges that a reader needs in order to trust the numbers of the scenarios.

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 import FedsimStatistics
 import FedsimText
 

@@ -1,5 +1,8 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
+import FedsimStatistics
 import FedsimText
 
 /// A measured quantity, divided into parts that add up to it. It is the evidence for a cause.

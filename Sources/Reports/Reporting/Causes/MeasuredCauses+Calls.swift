@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 // The breakdowns of the users' downtime and of their failed calls.

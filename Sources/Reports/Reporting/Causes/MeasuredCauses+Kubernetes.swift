@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimStatistics
 
 // The breakdowns of blocked deployments, of missing pods and of rollouts.

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 // The breakdowns of the downtime and of the failed requests of etcd's clients.
 extension MeasuredCauses {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 
 // Elections that no lost member explains.

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// Gives the causes behind the stages of one harm of etcd's clients.

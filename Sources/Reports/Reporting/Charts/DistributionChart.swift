@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimStatistics
 
@@ -6,6 +7,8 @@ struct DistributionChart {
   let kind: ChartKind
   let metric: Metric
   let outcomes: [Outcome]
+  /// The label by which the curves are split; nil for the default.
+  let label: LabelName?
   let frame: ReportFrame
   /// The labels that the drawn samples must have.
   var filter: Labels = .none
@@ -14,7 +17,7 @@ struct DistributionChart {
 
   /// Returns one plot for each panel, all on the same axes.
   func lines() -> [Line] {
-    let panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by).map { panel in
+    let panels = ChartPanel.panels(of: outcomes, metric, by: label).map { panel in
       let curves = panel.sources.map {
         ($0, $0.outcome.histogram(metric, filter: Labels($0.filter.pairs + filter.pairs)))
       }

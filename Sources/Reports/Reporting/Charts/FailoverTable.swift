@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 
 /// The time from a fault until each stage of the failover.

@@ -1,18 +1,16 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimText
 
 /// Draws the faults and operator steps of a run on a time axis, each as a bar with its name:
 /// "[====] lose us-east-1".
 struct FaultLanes {
-  /// The number of faults that can overlap before their bars are merged.
-  static let maxLanes: Int = 8
-
   let axis: TimeAxis
   let run: SeedResult
 
   /// Returns the lines of bars. A bar without room for its name is drawn without it.
   func lanes() -> [String] {
-    let count = Self.maxLanes
+    let count = ReplayView.Lane.maxLanes
     var lanes: [[Character?]] = []
     // The column after the last bar of each name. Never iterated.
     var barEnds: [String: Int] = [:]
@@ -101,5 +99,12 @@ extension SeedResult {
         to: disruption.end.map { Double($0) / length } ?? 1, label: disruption.start.text,
         kind: disruption.isFault ? .fault : .step)
     }
+  }
+}
+
+extension TerminalPlot {
+  /// Returns the rows of bars that show the faults and operator steps of `run`.
+  func faultLanes(_ run: SeedResult, _ axis: TimeAxis) -> [Line] {
+    FaultLanes(axis: axis, run: run).lanes().map { labeledRow("faults", $0) }
   }
 }

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// The chart `latency`: the distribution of each latency before and in the fault, and then the main
 /// one over time.
@@ -10,7 +12,7 @@ struct LatencyOverview {
   func lines() -> [Line] {
     let (table, frame) = (summary.table, charts.frame)
     let (designs, parts) = (ScreenColumn.designs(summary.causes), ScreenColumn.parts(of: summary))
-    let named = frame.options.metrics
+    let named = charts.options.metrics
     let rows = ScoreRow.allCases.filter { row in
       guard let measured = row.measured, !measured.isTail, measured.period != .after,
         row.unit == .nanoseconds, let metric = table.cards.compactMap({ $0[row]?.metric }).first

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
 
@@ -73,6 +74,19 @@ extension SeedResult {
       SeriesRecord(
         metric: .okRatio, labels: labels, statistic: .value, step: $0.step,
         values: $0.values.map { _ in 1_000_000 })
+    }
+  }
+}
+
+extension TimeAxis {
+  /// Returns the highest value of `series` in each column; nil where it has none.
+  func columnMaxima(of series: SeriesRecord) -> [Int64?] {
+    let values = series.values
+    let (step, count) = (Int128(max(1, series.step)) * Int128(columns), values.count)
+    return (0..<Int128(columns)).map { column in
+      let first = min(count, Int(clamping: column * Int128(duration) / step))
+      let last = Int(clamping: ((column + 1) * Int128(duration) - 1) / step + 1)
+      return values[first..<max(first, min(count, last))].compactMap(\.self).max()
     }
   }
 }

@@ -1,5 +1,7 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
+import FedsimStatistics
 
 // The series that a story chart draws of one run.
 extension StoryChart {

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The worst harms over time: what works during an outage, or how slow requests and changes become.

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
 import FedsimStatistics
@@ -7,6 +8,7 @@ import FedsimStatistics
 struct TerminalCharts {
   let outcomes: [Outcome]
   let judgements: [Judgement]
+  let options: ReportOptions
   let frame: ReportFrame
 
   /// Returns the chart of `kind`, or a sentence that says why it cannot be drawn.
@@ -34,13 +36,14 @@ struct TerminalCharts {
     case .percentiles, .cdf, .histogram:
       joined(
         metrics.map { distributionChart(kind, of: $0).lines() }
-          + (frame.options.metrics == nil ? [apiChart(kind)?.lines() ?? []] : []))
+          + (options.metrics == nil ? [apiChart(kind)?.lines() ?? []] : []))
     case .timeline: joined(metrics.map { timelineChart(of: $0)?.lines() ?? [] })
     case .leaders: LeaderChart(outcomes: outcomes, runs: runs ?? [], frame: frame).lines()
     case .staleness:
       runs.map { StalenessChart(outcomes: outcomes, runs: $0, frame: frame).lines() } ?? []
     case .heatmap: HeatmapChart(outcomes: outcomes, frame: frame).lines()
-    case .traffic: TrafficTable(outcomes: outcomes, frame: frame).lines()
+    case .traffic:
+      TrafficTable(outcomes: outcomes, price: options.pricePerGigabyte, frame: frame).lines()
     case .failover:
       FailoverTable(outcomes: outcomes, frame: frame).table?.lines(in: frame.width) ?? []
     case .answer, .table, .summary, .latency, .objects, .services, .why, .setup: []
@@ -58,7 +61,7 @@ struct TerminalCharts {
     // The users' calls are never drawn together with the API servers' requests to etcd.
     let calls: [Metric] = outcomes.allSatisfy { $0.hasData(.readyCapacity) } ? [.callLatency] : []
     let choices = [
-      frame.options.metrics ?? [], calls, RequestKind.allCases.map(\.metric) + [.watchDelay],
+      options.metrics ?? [], calls, RequestKind.allCases.map(\.metric) + [.watchDelay],
     ]
     return choices.map(durationMetricsWithData).first { !$0.isEmpty }
       ?? durationMetricsWithData([.syncLag])
@@ -73,12 +76,15 @@ struct TerminalCharts {
   }
 
   private func distributionChart(_ kind: ChartKind, of metric: Metric) -> DistributionChart {
-    DistributionChart(kind: kind, metric: metric, outcomes: outcomes, frame: frame)
+    DistributionChart(
+      kind: kind, metric: metric, outcomes: outcomes, label: options.by, frame: frame)
   }
 
   func timelineChart(of metric: Metric) -> TimelineChart? {
     guard !outcomes.allSatisfy({ $0.isAlwaysZero(metric) }) else { return nil }
-    return runs.map { TimelineChart(metric: metric, outcomes: outcomes, runs: $0, frame: frame) }
+    return runs.map {
+      TimelineChart(metric: metric, outcomes: outcomes, runs: $0, label: options.by, frame: frame)
+    }
   }
 
   /// The run that charts over time show for each outcome; nil if an outcome has none.

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 
 /// Latency over time on shared axes, above one-line strips for throughput, failures, faults and
@@ -7,6 +8,8 @@ struct TimelineChart {
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
+  /// The label by which the curves are split; nil for the default.
+  let label: LabelName?
   let frame: ReportFrame
   /// Whether the strips include the throughput, or the capacity of a Kubernetes service.
   var showsRates: Bool = true
@@ -22,7 +25,7 @@ struct TimelineChart {
   )
 
   func lines() -> [Line] {
-    var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
+    var panels = ChartPanel.panels(of: outcomes, metric, by: label)
     if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
       panels = [ChartPanel.curvePerScenario(outcomes, metric)]
     }

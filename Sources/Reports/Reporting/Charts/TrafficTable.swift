@@ -1,8 +1,12 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 
 /// The bytes and messages between regions by purpose, extrapolated to one day, and their cost.
 struct TrafficTable {
   let outcomes: [Outcome]
+  /// The price of a gigabyte in millionths of a dollar; nil if the table has no cost.
+  let price: Int64?
   let frame: ReportFrame
 
   func lines() -> [Line] {
@@ -16,7 +20,7 @@ struct TrafficTable {
     let records = outcomes.flatMap(\.runs).flatMap { $0.records.filter { $0.metric == .wanBytes } }
     let kinds = records.compactMap { $0.labels[.kind] }.distinct
     guard !kinds.isEmpty else { return nil }
-    let (groups, price) = (kinds.map { [$0] } + [kinds], frame.options.pricePerGigabyte)
+    let groups = kinds.map { [$0] } + [kinds]
     var table = ReportTable(
       "purpose", labels: kinds + ["total"] + (price == nil ? [] : ["cost per month"]))
     for (index, outcome) in outcomes.enumerated() {

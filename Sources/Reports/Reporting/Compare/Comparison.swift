@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimStatistics
 
@@ -35,7 +36,7 @@ struct Comparison {
       let medians = values.compactMap { $0.interval?.median }
       return Row(
         measure: measure,
-        scale: measure.quantity.scale(for: medians, unit: options.timeUnit), values: values,
+        scale: measure.quantity.scale(for: medians, unit: options.display.timeUnit), values: values,
         changes: values.dropFirst().map {
           Change(
             measure, from: values[0], to: $0, noisePercent: options.noisePercent,

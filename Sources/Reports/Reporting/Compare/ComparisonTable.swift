@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// All metrics of a comparison. 80 columns show medians, ratios, their interval and a verdict; 120
@@ -8,8 +10,10 @@ struct ComparisonTable {
   private let judgements: [Judgement]
   private let frame: ReportFrame
 
-  init(_ outcomes: [Outcome], _ judgements: [Judgement], _ frame: ReportFrame) {
-    comparison = Comparison(outcomes, frame.options)
+  init(
+    _ outcomes: [Outcome], _ judgements: [Judgement], _ options: ReportOptions, _ frame: ReportFrame
+  ) {
+    comparison = Comparison(outcomes, options)
     (self.judgements, self.frame) = (judgements, frame)
   }
 

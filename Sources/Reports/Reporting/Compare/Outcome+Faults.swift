@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimResults
+import FedsimSimKernel
 
 extension [Outcome] {
   /// Whether the clients of all scenarios ask for the same, whatever their settings.

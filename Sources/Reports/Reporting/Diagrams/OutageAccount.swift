@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// What the scorecard of one run says about its outages, for the trace that tells their story.
 package struct OutageAccount {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 import FedsimText
@@ -26,7 +27,7 @@ package struct TraceReport: Reportable {
     (self.subject, self.cluster) = (subject, cluster)
   }
 
-  package func report(in frame: ReportFrame) -> Report {
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     let unit = frame.options.timeUnit
     let lead = ReportBlock.paragraph(conclusion.joined(separator: " "))
     func cover() -> PageCover {

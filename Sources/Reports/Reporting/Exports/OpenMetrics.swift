@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimStatistics
 import FedsimText
@@ -79,12 +80,4 @@ enum OpenMetrics {
     }
     return result
   }
-}
-
-/// Returns `value / unit` as an exact decimal number, such as "0.0425". `unit` must be a power of
-/// ten.
-package func decimal(_ value: Int64, per unit: Int64) -> String {
-  let (whole, rest) = value.magnitude.quotientAndRemainder(dividingBy: unit.magnitude)
-  let digits = String(String(unit + Int64(rest)).dropFirst())
-  return NumberText.trimmed((value < 0 ? "-" : "") + "\(whole).\(digits)")
 }

@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimStatistics
 
 /// A row of a report: one number taken from each outcome, and what it is called.
@@ -183,6 +185,18 @@ extension RunPhase {
     case .normal: "before the fault"
     case .fault: "during the fault"
     case .after: "after the fault"
+    }
+  }
+}
+
+extension Quantity {
+  init(_ unit: Metric.Unit) {
+    switch unit {
+    case .duration: self = .duration
+    case .count: self = .count
+    case .bytes: self = .bytes
+    case .rate: self = .rate
+    case .ratio: self = .ratio
     }
   }
 }

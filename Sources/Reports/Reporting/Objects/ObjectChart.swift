@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// Shows what each place holds over time of the objects and services that steps name.

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// The sentences of a verdict about the steps that name objects or services.

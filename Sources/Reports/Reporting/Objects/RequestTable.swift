@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// The requests of the steps that name objects or services, with their results in each scenario.

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimText
 
@@ -14,13 +15,13 @@ struct TerminalStrip {
 
   private var segments: [Segment] = []
   private let subject: StripChart.Subject
-  private let charset: ReportOptions.Charset
+  private let charset: DisplayOptions.Charset
 
   /// Divides the axis among the periods of `strip`. Those that would be too narrow are left out.
   init(
     _ strip: ObjectHistory.Strip, of subject: StripChart.Subject, until end: Int64,
     _ axis: TimeAxis,
-    _ charset: ReportOptions.Charset
+    _ charset: DisplayOptions.Charset
   ) {
     (self.subject, self.charset) = (subject, charset)
     let halfColumn = axis.duration / Int64(2 * max(1, axis.columns))

@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 /// Builds the `ReplayView` of one run from its timeline and its time series.

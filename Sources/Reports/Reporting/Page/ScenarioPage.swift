@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimSimKernel
 import FedsimText
@@ -6,10 +7,14 @@ import FedsimText
 struct ScenarioPage {
   private let report: ScenarioReport
   private let summary: ReportSummary
+  private let options: ReportOptions
   private let frame: ReportFrame
 
-  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
-    (self.report, self.summary, self.frame) = (report, summary, frame)
+  init(
+    _ report: ScenarioReport, _ summary: ReportSummary, _ options: ReportOptions,
+    _ frame: ReportFrame
+  ) {
+    (self.report, self.summary, self.options, self.frame) = (report, summary, options, frame)
   }
 
   private var outcomes: [Outcome] { report.shown }
@@ -159,7 +164,8 @@ struct ScenarioPage {
   }
 
   private func trafficBlocks() -> [ReportBlock] {
-    var table = TrafficTable(outcomes: outcomes, frame: frame).table
+    var table = TrafficTable(outcomes: outcomes, price: options.pricePerGigabyte, frame: frame)
+      .table
     table?.caption = "Traffic by purpose, extrapolated to one day"
     return table.blocks
   }

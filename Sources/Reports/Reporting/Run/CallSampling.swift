@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimText
 

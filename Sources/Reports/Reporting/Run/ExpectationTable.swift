@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
 import FedsimText
@@ -181,7 +182,7 @@ extension Judgement.Item {
   }
 
   /// Returns the figures of the expectation, with durations in `unit`.
-  func figureTexts(_ unit: ReportOptions.TimeUnit, isRounded: Bool = false) -> FigureTexts {
+  func figureTexts(_ unit: DisplayOptions.TimeUnit, isRounded: Bool = false) -> FigureTexts {
     let decided = metSeeds.count + failedSeeds.count + undecidedSeeds.count
     let seeds = verdict == .notJudged ? "-" : "\(metSeeds.count)/\(decided)"
     if let expected = rule.answer { return (expected.value, answer ?? "no answer", seeds) }

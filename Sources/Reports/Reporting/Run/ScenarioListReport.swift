@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
 import FedsimText
@@ -20,9 +21,9 @@ package struct ScenarioListReport: Exportable {
 
   package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
-  package func report(in frame: ReportFrame) -> Report {
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     let ending = ReportSection(in: [.terminal], [.lines(exitCode.lines)])
-    if frame.format == .terminal, frame.options.charts == nil, exitCode != .interrupted,
+    if frame.format == .terminal, options.charts == nil, exitCode != .interrupted,
       outcomes.allSatisfy({ $0.published != nil })
     {
       let claims = PublishedClaimTable(outcomes: outcomes, judgements: judgements, frame: frame)
@@ -31,8 +32,8 @@ package struct ScenarioListReport: Exportable {
     }
     let reports = zip(outcomes, judgements).map { ScenarioReport([$0], [$1], exitCode: .done) }
     // The reports scroll past together, so none is shortened to fit the terminal.
-    var options = frame.options
-    if options.charts == nil { options.height = nil }
+    var options = options
+    if options.charts == nil { options.display.height = nil }
     let whole = reports.map { report in
       let name = frame.format == .terminal ? terminalSafe(report.outcomes[0].name) + "\n" : ""
       return ReportSection(
@@ -44,7 +45,8 @@ package struct ScenarioListReport: Exportable {
       return ReportSection(
         outcome.title.isEmpty ? outcome.name : "\(outcome.title) (\(outcome.name))", in: [.html],
         isCollapsed: true,
-        ScenarioPage(report, ReportSummary(report.outcomes, report.judgements), frame).condensed)
+        ScenarioPage(report, ReportSummary(report.outcomes, report.judgements), options, frame)
+          .condensed)
     }
     let overview = ReportSection(
       in: [.terminal, .html], [.table(table), .only(.terminal, [.paragraph(verdict)])])

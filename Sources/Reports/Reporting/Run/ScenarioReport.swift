@@ -1,6 +1,8 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The report of one scenario, or of two to four side by side with the first as the baseline.
@@ -62,16 +64,16 @@ package struct ScenarioReport: Exportable {
 
   package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
-  package func report(in frame: ReportFrame) -> Report {
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     let summary = ReportSummary(
-      outcomes, judgements, price: frame.options.pricePerGigabyte, prices: frame.options.prices)
-    let page = ScenarioPage(self, summary, frame)
+      outcomes, judgements, price: options.pricePerGigabyte, prices: options.prices)
+    let page = ScenarioPage(self, summary, options, frame)
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     let notes = ReportBlock.paragraphs(
       frame.format == .terminal ? [] : summary.warnings + summary.assumptions)
     let advice = ReportSection("What would help", advice?.blocks(frame) ?? [])
     var sections = [
-      ReportSection(in: [.terminal], terminalBlocks(summary, frame)),
+      ReportSection(in: [.terminal], terminalBlocks(summary, options, frame)),
       ReportSection(
         in: [.markdown], markdownOpening(FirstScreen(self, summary, frame))),
       ReportSection(in: [.html], page.violations),
@@ -81,56 +83,67 @@ package struct ScenarioReport: Exportable {
       "Service discovery", in: [.html], ServiceChart(summary, frame).pageBlocks)
     sections += page.story + [advice, discovery] + page.chartSections
     sections += [
-      ReportSection(in: [.markdown], markdownSetup + metricTables(frame)),
+      ReportSection(in: [.markdown], markdownSetup + metricTables(options, frame)),
       ReportSection(
         "Checks in the scenario \(isComparison ? "files" : "file")", in: [.markdown, .html],
         isCollapsed: !judgements.haveError, checks.blocks),
-      ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(frame)),
+      ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(options, frame)),
     ]
     return Report(
       cover: { page.cover },
-      sections: sections + page.appendix + (TraceHint(summary, frame.options)?.sections ?? []))
+      sections: sections + page.appendix + (TraceHint(summary, options)?.sections ?? []))
   }
 
   /// Returns the first screen, or the charts that the options select followed by the verdict.
-  private func terminalBlocks(_ summary: ReportSummary, _ frame: ReportFrame) -> [ReportBlock] {
+  private func terminalBlocks(
+    _ summary: ReportSummary, _ options: ReportOptions, _ frame: ReportFrame
+  ) -> [ReportBlock] {
     // Asking for labels or metrics replaces the first screen with the table of all metrics.
-    let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
-    guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-      return ScreenLayout(FirstScreen(self, summary, frame)).blocks
+    let isDetailed = options.by != nil || options.metrics != nil && isComparison
+    guard let kinds = options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
+      return ScreenLayout(
+        FirstScreen(self, summary, frame), ending: ending(summary, options, frame)
+      ).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     var text = summary.verdict()
     if kinds.contains(.why) { text.causes = [] }
-    return kinds.flatMap { blocks(for: $0, summary, frame) } + [
+    return kinds.flatMap { blocks(for: $0, summary, options, frame) } + [
       .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)),
       .lines(judgements.flatMap { $0.violationLines(frame) }), .group(checks.blocks),
-      .group(text.blocks + ending(summary, frame)),
+      .group(text.blocks + ending(summary, options, frame)),
     ]
   }
 
   /// Returns the last lines on a terminal: the command that traces an outage, and the exit code.
-  func ending(_ summary: ReportSummary, _ frame: ReportFrame) -> [ReportBlock] {
-    [TraceHint(summary, frame.options)?.block(in: frame), .lines(effectiveExitCode.lines)]
+  private func ending(_ summary: ReportSummary, _ options: ReportOptions, _ frame: ReportFrame)
+    -> [ReportBlock]
+  {
+    [TraceHint(summary, options)?.block(in: frame), .lines(effectiveExitCode.lines)]
       .compactMap(\.self)
   }
 
   /// Returns the tables or the chart that `--chart` selects with `kind`.
-  private func blocks(for kind: ChartKind, _ summary: ReportSummary, _ frame: ReportFrame)
+  private func blocks(
+    for kind: ChartKind, _ summary: ReportSummary, _ options: ReportOptions, _ frame: ReportFrame
+  )
     -> [ReportBlock]
   {
     func forEachScenario(_ lines: (Outcome) -> [Line]) -> [ReportBlock] {
       [.lines(joined(shown.indices.map { shown.scenarioHeading($0) + lines(shown[$0]) }))]
     }
-    let charts = TerminalCharts(outcomes: shown, judgements: judgements, frame: frame)
+    let charts = TerminalCharts(
+      outcomes: shown, judgements: judgements, options: options, frame: frame)
     return switch kind {
     case .latency: [.lines(LatencyOverview(summary: summary, charts: charts).lines())]
     case .answer:
       summary.table.blocks(in: frame) + [
         .group(TableByRegion(summary, width: frame.width).blocks(in: frame, rowLimit: nil))
       ]
-    case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
-    case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
+    case .table where isComparison:
+      [.lines(ComparisonTable(shown, judgements, options, frame).lines())]
+    case .table, .summary:
+      forEachScenario { SummaryTable(outcome: $0, options: options, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
     case .objects where !summary.objects.isEmpty:
       ObjectChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
@@ -141,12 +154,12 @@ package struct ScenarioReport: Exportable {
   }
 
   /// Returns the tables of all metrics for Markdown or HTML.
-  private func metricTables(_ frame: ReportFrame) -> [ReportBlock] {
+  private func metricTables(_ options: ReportOptions, _ frame: ReportFrame) -> [ReportBlock] {
     guard isComparison else {
-      let table = SummaryTable(outcome: shown[0], frame: frame)
+      let table = SummaryTable(outcome: shown[0], options: options, frame: frame)
       return (frame.format == .markdown ? [table.mainMeasures] : table.tables).map { .table($0) }
     }
-    let table = ComparisonTable(shown, judgements, frame)
+    let table = ComparisonTable(shown, judgements, options, frame)
     if frame.format == .html, table.comparison.rows.isEmpty { return [] }
     return [.table(table.table), .only(.html, [.list(table.legend)])]
   }

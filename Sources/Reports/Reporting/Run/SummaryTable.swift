@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimSimKernel
 import FedsimStatistics
@@ -7,6 +8,7 @@ import FedsimText
 /// single numbers with their spread over the seeds.
 struct SummaryTable {
   @Indirect var outcome: Outcome
+  let options: ReportOptions
   let frame: ReportFrame
 
   func lines() -> [Line] { joined(tables.map { $0.lines(in: frame.width) }) }
@@ -19,7 +21,7 @@ struct SummaryTable {
     var table = ReportTable("metric")
     table.add(.number("value"))
     table.add(.text(spreadTitle))
-    for measure in Measure.rows(for: [outcome], frame.options) where !measure.poolsStages {
+    for measure in Measure.rows(for: [outcome], options) where !measure.poolsStages {
       let values = measure.values(of: outcome)
       guard let merged = values.merged else { continue }
       let scale = frame.displayUnit(measure.quantity, for: [merged])
@@ -35,7 +37,7 @@ struct SummaryTable {
   /// Returns the metrics of `kind` that have data.
   private func metricsWithData(_ kind: Metric.Kind) -> [Metric] {
     // The stages of a failover have a table of their own.
-    let chosen = frame.options.metrics ?? Metric.allCases.filter { $0 != .failover }
+    let chosen = options.metrics ?? Metric.allCases.filter { $0 != .failover }
     return chosen.filter { $0.entry.kind == kind && outcome.hasData($0) }
   }
 
@@ -48,11 +50,11 @@ struct SummaryTable {
 
   private func rows(of metric: Metric) -> [Row] {
     var all = [Row(title: metric.entry.title)]
-    if frame.options.by == nil, outcome.isDisturbed {
+    if options.by == nil, outcome.isDisturbed {
       all += RunPhase.allCases.map { Row(title: "  \($0.title)", phase: $0) }
     }
     // Errors are always split, by default by their kind.
-    let chosen = metric == .errors ? frame.options.by ?? .kind : frame.options.by
+    let chosen = metric == .errors ? options.by ?? .kind : options.by
     guard let label = chosen, metric.entry.labels.contains(label) else { return all }
     let values = outcome.labelValues(label, of: metric)
     guard values.count > 1 || label == .kind && metric == .errors else { return all }

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 
@@ -49,7 +50,7 @@ struct SavedComparison: Reportable {
     }
   }
 
-  func report(in frame: ReportFrame) -> Report {
+  func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     let scenarios = ReportBlock.paragraphs(names.map { "\($0.letter) \($0.text)" })
     let verdict =
       expectations.judged == 0

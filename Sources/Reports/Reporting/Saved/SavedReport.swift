@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 
@@ -26,7 +27,9 @@ package struct SavedReport: Reportable {
     exitCode = code.flatMap(ExitCode.init(rawValue:)) ?? (isInterrupted ? .interrupted : .done)
   }
 
-  package func report(in frame: ReportFrame) -> Report { content.report(in: frame) }
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
+    content.report(options, in: frame)
+  }
 }
 
 extension JSONNode {

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 // The verdict of a comparison: which design does better, why, and at what price.

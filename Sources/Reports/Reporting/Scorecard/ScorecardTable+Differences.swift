@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 // In which rows the designs differ, and which of them are best there.
 extension ScorecardTable {

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The scorecards of one or more designs side by side.

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimScorecards
 import FedsimText
 

@@ -1,6 +1,8 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimStatistics
 import FedsimText
 

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimStatistics
 import FedsimText
 
@@ -64,7 +66,7 @@ struct LatencyStrips {
   }
 
   private func bars(
-    of histogram: Histogram, _ axis: LogAxis, width: Int, _ charset: ReportOptions.Charset
+    of histogram: Histogram, _ axis: LogAxis, width: Int, _ charset: DisplayOptions.Charset
   ) -> [Character] {
     let shares = DistributionChart.sampleShares(histogram, axis, binCount: width)
     let top = max(shares.max() ?? 0, 1e-9)

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// Chooses the parts of a `FirstScreen` that fit, and puts them in order. The verdict comes last,
 /// so that it is visible when the command ends.
@@ -52,7 +54,7 @@ struct ScreenLayout {
   private var findings: [VerdictLine] { screen.verdict.findings }
   private var isComparison: Bool { screen.report.isComparison }
 
-  init(_ screen: FirstScreen) {
+  init(_ screen: FirstScreen, ending: [ReportBlock]) {
     let (summary, frame) = (screen.summary, screen.frame)
     self.screen = screen
     latency = screen.latency
@@ -64,7 +66,7 @@ struct ScreenLayout {
     waits = screen.waits(hasTitle: !screen.leadsWithWaits)
     warnings = summary.warnings
     notes = warnings + summary.assumptions
-    (failures, ending) = (screen.failureLines, screen.report.ending(summary, frame))
+    (failures, self.ending) = (screen.failureLines, ending)
   }
 
   /// The screen that a pipe gets, or as much of it as a low terminal shows without scrolling.

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// The table by region: a row for each design and region, and a column for each kind of work.
 ///

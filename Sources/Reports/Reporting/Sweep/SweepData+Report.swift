@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 // The chart, the table and the sentences of a sweep.
@@ -8,7 +10,7 @@ extension SweepData: Reportable {
   private static let usualLines: Int = 35
   private static let chartRows: ClosedRange<Int> = 8...14
 
-  func report(in frame: ReportFrame) -> Report {
+  func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     // The answer to a search, and the notice of an interruption, come before all else.
     let isFirst = isSearch || summary.first?.hasPrefix("Interrupted") == true
     let verdict = ReportBlock.paragraph(summary.joined(separator: " "), isLiteral: isFirst)

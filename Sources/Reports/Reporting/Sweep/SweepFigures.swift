@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// Chooses the figures of a sweep: those that the user asked for, or else the rows of the scorecard

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimText
 
 /// The lines of a sweep on a terminal. Each has a marker of its own, at every measured point and

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimJSON
 import FedsimResults
 

@@ -1,4 +1,6 @@
+import FedsimDocuments
 import FedsimResults
+import FedsimSimKernel
 import FedsimText
 
 // The sentences after a sweep's verdict, on what a reader needs in order to trust its figures.

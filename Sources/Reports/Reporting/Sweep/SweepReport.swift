@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The report of `fedsim sweep`: the results of one or more designs as one or two settings vary.
@@ -55,8 +57,8 @@ package struct SweepReport: Exportable, Sendable {
     ]
   }
 
-  package func report(in frame: ReportFrame) -> Report {
-    sweepData(frame.options).report(in: frame)
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
+    sweepData(options).report(options, in: frame)
   }
 
   /// Returns the figures and sentences that the report shows.

@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The verdict of a sweep: how each design's figures grow, where the lines cross, and where a

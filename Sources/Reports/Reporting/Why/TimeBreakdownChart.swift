@@ -1,5 +1,7 @@
+import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 import FedsimText
 
 /// The measured parts of each poor figure, and the components of each kind of request's latency.

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimKernel
 
 /// The time of one kind of operation, split into its parts, over all seeds of one cluster and
 /// client region, or of several of them together.

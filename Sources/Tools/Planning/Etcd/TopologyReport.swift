@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
@@ -20,7 +21,7 @@ package struct TopologyReport: Exportable, Sendable {
   /// The names of the first layout and of its main alternative, if it has one.
   package var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
 
-  package func report(in frame: ReportFrame) -> Report {
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     var table = ScorecardTable(
       cards: layouts.map(\.scorecard), names: layouts.map { badgedName($0.name, $0) },
       provider: outcomes.flatMap(\.regions).commonProvider, failureTitle: "In the worst outage",
@@ -54,7 +55,8 @@ package struct TopologyReport: Exportable, Sendable {
       ReportSection(
         "Map of \(layouts[0].name)", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
     ]
-    return Report(cover: { cover }, sections: screen.sections(pictures: pictures, in: frame))
+    return Report(
+      cover: { cover }, sections: screen.sections(pictures: pictures, options, in: frame))
   }
 
   /// Returns a sentence with the downtime of `layout` in each outage that affects it.

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimLayoutSearch
 import FedsimPlans
 import FedsimReporting
@@ -20,7 +21,7 @@ extension DesignReport {
       footer: designs.map(\.trials[0].outcome).pageFooter)
   }
 
-  func pageSections(in frame: ReportFrame) -> [ReportSection] {
+  func pageSections(_ options: ReportOptions, in frame: ReportFrame) -> [ReportSection] {
     let lists = details.filter { !$0.items.isEmpty }.enumerated().map { index, list in
       ReportSection(
         list.title, isCollapsed: index > (verdict.others.isEmpty ? 0 : 1), [.list(list.items)])
@@ -37,7 +38,7 @@ extension DesignReport {
       ReportSection(
         "All designs", isCollapsed: true,
         [legendBlock(of: designs, in: frame)] + wholeTable.blocks(in: frame)),
-      PlanScreen.commandSection(in: frame),
+      PlanScreen.commandSection(options),
     ]
   }
 

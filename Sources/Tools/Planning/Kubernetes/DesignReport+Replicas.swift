@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimLayoutSearch
 import FedsimPlans
 import FedsimReporting
+import FedsimSimKernel
 import FedsimText
 
 // The replicas that a recommended design has beyond today's, which can be all that makes it pass.

@@ -1,4 +1,5 @@
 import FedsimAdvice
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults

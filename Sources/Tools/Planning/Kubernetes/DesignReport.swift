@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimReporting
 import FedsimResults
 import FedsimScorecards
@@ -135,11 +136,11 @@ package struct DesignReport: Exportable {
     return .lines(texts.flatMap { $0.columns > frame.width ? frame.wrapped($0) : [Line($0)] })
   }
 
-  package func report(in frame: ReportFrame) -> Report {
+  package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     guard frame.format != .html else {
-      return Report(cover: { cover }, sections: pageSections(in: frame))
+      return Report(cover: { cover }, sections: pageSections(options, in: frame))
     }
-    guard frame.format != .terminal || frame.options.charts?.isEmpty == false else {
+    guard frame.format != .terminal || options.charts?.isEmpty == false else {
       let words = ReportBlock.group([.emphasized(summary[0]), .list(Array(summary.dropFirst()))])
       let (bars, middle) = (downtimeBars(in: frame), blocks(of: featured, in: frame))
       // A low terminal does without the table, and then without the list of designs.
@@ -150,6 +151,7 @@ package struct DesignReport: Exportable {
     let screen = PlanScreen(
       designs: [legendBlock(of: designs, in: frame)], table: wholeTable, featured: [],
       verdict: summary, details: details)
-    return Report(cover: { cover }, sections: screen.sections(pictures: [sizingSection], in: frame))
+    return Report(
+      cover: { cover }, sections: screen.sections(pictures: [sizingSection], options, in: frame))
   }
 }

@@ -1,10 +1,11 @@
+import FedsimDocuments
 import FedsimReporting
 
 /// The symbols of a frame. Each is one column wide.
 struct Glyphs {
   private let isASCII: Bool
 
-  init(_ charset: ReportOptions.Charset) { isASCII = charset == .ascii }
+  init(_ charset: DisplayOptions.Charset) { isASCII = charset == .ascii }
 
   func symbol(of role: Scene.Member.Role) -> String {
     switch role {

@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimExperiments
 import FedsimJSON
 import FedsimPlans

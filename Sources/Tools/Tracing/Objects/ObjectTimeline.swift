@@ -1,3 +1,4 @@
+import FedsimDocuments
 import FedsimExperiments
 import FedsimFederation
 import FedsimKeyValue

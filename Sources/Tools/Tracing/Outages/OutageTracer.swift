@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimDocuments
 import FedsimExperiments
 import FedsimFederation
 import FedsimPlans
