@@ -39,10 +39,10 @@ extension Outcome {
     limited.focus = wanted
     limited.runs = runs.map { $0.limited(to: wanted) }
     let own = runs.flatMap(\.periods).filter { $0.period.corresponds(to: wanted) }
-    for key in own.first?.foreignSettings ?? []
-    where own.allSatisfy({ $0.foreignSettings.contains(key) }) {
-      limited.settings[key] = nil
+    let foreign = (own.first?.foreignSettings ?? []).filter { key in
+      own.allSatisfy { $0.foreignSettings.contains(key) }
     }
+    if !foreign.isEmpty { limited.settings = settings.filter { !foreign.contains($0.key) } }
     return limited
   }
 }

@@ -56,7 +56,11 @@ public struct Outcome: Sendable {
   @Indirect public var system: FederationSummary?
   /// The values of the settings that a report may name as a cause, by key. A value is empty if it
   /// differs between loads or clusters. Results of older versions have none.
-  public var settings: [String: String] = [:]
+  public var settings: [String: String] = [:] {
+    didSet { configuration = DecodedSettings(settings) }
+  }
+  /// The same settings as typed values.
+  @Indirect package private(set) var configuration: DecodedSettings = .empty
   /// The machines to pay for; nil unless all clusters are Kubernetes clusters, and in old files.
   @Indirect package var machines: MachineInventory?
   /// The version of fedsim that saved the outcome; empty if it was not read from a file.

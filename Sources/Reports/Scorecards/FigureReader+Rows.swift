@@ -130,11 +130,11 @@ extension FigureReader {
       }
       let isInFault =
         occurs(.rolloutsDisturbed) || isUnfinished && isDisturbed
-        || outcome.settings[.defect, of: name] != nil
+        || outcome.configuration.step(name).hasBadVersion
       let row: ScoreRow = isInFault ? .rolloutInFault : .rollout
       card[row] = ScoreFigure.worse(card[row], figure)
     }
-    if outcome.steps.contains(where: { outcome.settings[.defect, of: $0.text] != nil }) {
+    if outcome.steps.contains(where: { outcome.configuration.step($0.text).hasBadVersion }) {
       card[.badVersion] = total(.blastRadius, Labels.none.with(kind: "rollout"))
     }
   }

@@ -40,7 +40,7 @@ struct PeriodReader {
   private var detailLabel: LabelName? {
     guard quantity.isRequest else { return .from }
     let loads = quantity == .call ? outcome.labelValues(.load, of: metric) : []
-    return loads.contains { outcome.settings[.calledService, of: $0] != nil } ? .load : nil
+    return loads.contains { outcome.configuration.load($0).service != nil } ? .load : nil
   }
 
   /// Adds the rows of the quantity, and how each group of clients fares in and after each period.
@@ -145,7 +145,7 @@ struct PeriodReader {
       (figure.statistic, figure.filter, figure.phase) = (measured.statistic, place, measured.period)
       figure.period = outcome.focus
       figure.region = regionCount > 1 ? place[quantity.regionLabel] : nil
-      figure.hasRandomLeader = isReelected || outcome.settings[.hasRandomLeader] != nil
+      figure.hasRandomLeader = isReelected || outcome.configuration.has(.hasRandomLeader)
       figure.isUnanswered = silent.contains(where: place.matches)
       if !figure.isUnanswered { figure.estimate(from: samples[place] ?? []) }
       figure.unrecoveredRun = runWithStalledChanges(behind: figure)

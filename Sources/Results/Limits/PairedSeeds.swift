@@ -92,7 +92,7 @@ package struct StartingLeaders: Sendable {
       }
       return leaders.values.sorted()
     }
-    isRandom = outcome.settings[.hasRandomLeader] != nil
+    isRandom = outcome.configuration.has(.hasRandomLeader)
   }
 
   /// Returns whether the run at `index` of this design cannot owe an advantage over the run at

@@ -1,5 +1,6 @@
 import FedsimPlanning
 import FedsimPlans
+import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 

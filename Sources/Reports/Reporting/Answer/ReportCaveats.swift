@@ -52,10 +52,9 @@ struct ReportCaveats {
 
   /// A note that the default compaction ran, although plain etcd has none; nil if it did not.
   private var compactionNote: String? {
-    facts.lazy.compactMap { $0.outcome.settings[.compactEvery] }.first.map { _ in
-      "etcd is compacted every 5 min here, as under Kubernetes. Plain etcd never is, and fills up "
-        + "(`groups.compactEvery`)."
-    }
+    guard facts.contains(where: { $0.outcome.configuration.has(.compactEvery) }) else { return nil }
+    return "etcd is compacted every 5 min here, as under Kubernetes. Plain etcd never is, and "
+      + "fills up (`groups.compactEvery`)."
   }
 
   /// A warning that the first election distorts the measurement; nil if it does not.
@@ -68,9 +67,7 @@ struct ReportCaveats {
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
   static func capacityWarning(of outcome: Outcome, variesLoad: Bool = false) -> String? {
     let isCPUBound = Overload(ofRequestsIn: outcome)?.cause.kind == .queue(.processor)
-    guard variesLoad || isCPUBound, let preset = outcome.settings[.etcdPreset],
-      !["cloud", "etcd-3.5-small"].contains(preset)
-    else { return nil }
+    guard variesLoad || isCPUBound, outcome.configuration.assumesCPUTimes else { return nil }
     return "Warning: the capacity depends on assumed CPU times (`groups.processing`). The presets "
       + "cloud and etcd-3.5-small have measured ones."
   }

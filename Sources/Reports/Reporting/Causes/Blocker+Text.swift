@@ -13,11 +13,11 @@ extension Blocker {
     {
       return Breakdown.Part("etcd elections", elections, amount)
     }
-    let settings = outcome.settings
+    let configuration = outcome.configuration
     let isHub =
-      cluster != nil && [settings[.hub], settings[.gitOpsCluster]].contains(cluster)
+      cluster != nil && [configuration.hub, configuration.gitOpsCluster].contains(cluster)
     let place =
-      isHub && settings[.gitOpsTool] == nil
+      isHub && configuration.gitOpsTool == nil
       ? " in the hub"
       : outcome.clusters.count > 1 ? cluster.map { " in the cluster \($0)" } ?? "" : ""
     let (title, text, key) =
@@ -29,7 +29,8 @@ extension Blocker {
     part.staleService = isStaleDiscovery ? service : nil
     // A wait for a new node that is shorter than its start has ended with the fault.
     part.outlastsTimers =
-      strandsPods || self == .newNode && amount < outcome.duration(ofSetting: .nodeStart) ?? 0
+      strandsPods
+      || self == .newNode && amount < outcome.configuration.duration(of: .nodeStart) ?? 0
     return part
   }
 
@@ -191,11 +192,11 @@ extension Blocker {
   }
 
   private func wordsAboutDatabase(_ service: String, in outcome: Outcome) -> Words? {
-    let settings = outcome.settings
-    let kind = settings[.replication, of: service]
-    let placement: Setting = settings[.endpoints, of: service] == nil ? .regions : .endpoints
+    let database = outcome.configuration.service(service)
+    let kind = database.replication
+    let placement: Setting = database.hasFixedEndpoints ? .endpoints : .regions
     let elsewhere =
-      kind == "managed"
+      kind == .managed
       ? " in another region" : outcome.clusters.count > 1 ? " in another cluster" : ""
     return switch self {
     case .failover: ("failover", "the failover of \(service)", .failoverTime)
@@ -224,7 +225,7 @@ extension Blocker {
         "only replica", "the only replica of \(service), whose volume is in a lost zone",
         .replication
       )
-    case .noReplica where settings[.replicas, of: service] == "1":
+    case .noReplica where database.replicas == 1:
       ("no replica", "the loss of the only replica of \(service)", .replicas)
     case .noReplica: ("no replica", "the loss of every replica of \(service)", placement)
     case .noMajority:
@@ -232,7 +233,7 @@ extension Blocker {
     case .staleReplicas:
       (
         "stale replicas", "the lack of a replica of \(service) that has all of its writes",
-        settings[.promoteAfter, of: service] == "never" && kind != "quorum" ? .promoteAfter : nil
+        database.isNeverPromoted && kind != .quorum ? .promoteAfter : nil
       )
     case .noStandby:
       (
@@ -244,7 +245,7 @@ extension Blocker {
       (
         "partition",
         "the partition that separates the callers from the "
-          + "\(kind == "quorum" ? "leader" : "primary") of \(service)", nil
+          + "\(kind == .quorum ? "leader" : "primary") of \(service)", nil
       )
     default: nil
     }
@@ -306,5 +307,5 @@ extension Blocker {
 
 extension Outcome {
   /// The name of the GitOps tool; nil without one.
-  var gitOpsTool: String? { settings[.gitOpsTool].map { $0 == "flux" ? "Flux" : "Argo CD" } }
+  var gitOpsTool: String? { configuration.gitOpsTool.map { $0 == .flux ? "Flux" : "Argo CD" } }
 }

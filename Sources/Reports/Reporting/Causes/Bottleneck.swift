@@ -66,7 +66,7 @@ extension Outcome {
     let peak = wholeRunRecords(.overloadOffered).filter(\.isRequestOverload).map(\.scalar).max()
     let seconds = Double(runs.count) * Double(duration &- warmup) / 1e9
     let rate = max(Double(peak ?? 0) / 1_000, Double(total(.operationsOffered)) / max(1, seconds))
-    return rate * Double(duration(ofSetting: .requestCPU) ?? 0) / 1e9 >= 0.5
+    return rate * Double(configuration.duration(of: .requestCPU) ?? 0) / 1e9 >= 0.5
   }
 }
 
@@ -95,12 +95,12 @@ extension QueueKind {
       )
     case .largeValues where outcome.total(.watchEvents) > outcome.total(.operationsSucceeded):
       named("the CPU time to send each event to every watcher\(location)", nil)
-    case .largeValues where outcome.settings[.keyWalk] != nil:
+    case .largeValues where outcome.configuration.has(.keyWalk):
       named("the CPU time for the keys that a range counts and returns\(location)", nil)
     case .largeValues: named("the CPU time for large values\(location)", .valueSize)
     case .apply
-    where outcome.settings[.applyTime] == nil
-      && outcome.settings[.keyWrite] != nil:
+    where !outcome.configuration.has(.applyTime)
+      && outcome.configuration.has(.keyWrite):
       named("the apply loop\(location), which a change of many keys blocks", nil)
     case .apply: named("the apply loop of the etcd members\(location)", .applyTime)
     case .diskThroughput: named("disk throughput\(location)", .diskThroughput)
@@ -111,7 +111,7 @@ extension QueueKind {
     case .packetLoss:
       named(
         "packet loss on \(links)",
-        outcome.settings[.faultLoss] == nil ? .loss : .faultLoss)
+        outcome.configuration.has(.faultLoss) ? .faultLoss : .loss)
     }
   }
 }

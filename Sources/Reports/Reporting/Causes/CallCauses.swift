@@ -73,7 +73,7 @@ struct CallCauses {
 
   /// Whether a fault slows down messages.
   private var hasDelays: Bool {
-    outcome.settings[.faultRTT] != nil || outcome.settings[.faultLoss] != nil
+    outcome.configuration.has(.faultRTT) || outcome.configuration.has(.faultLoss)
   }
 
   /// Returns the fault that was measured to slow down messages by about `time`.
@@ -94,7 +94,8 @@ struct CallCauses {
 
   private func part(_ leg: Labels, _ time: Int64) -> Breakdown.Part {
     let name = leg[.service] ?? ""
-    let target = outcome.settings[.replication, of: name] == nil ? name : "the primary of \(name)"
+    let target =
+      outcome.configuration.service(name).replication == nil ? name : "the primary of \(name)"
     let region = outcome.withoutProvider(leg[.to] ?? "")
     let kind = leg[.kind].flatMap(CallLeg.init) ?? .entry
     let (title, text) =

@@ -61,7 +61,7 @@ extension CauseScope {
     self.init(phases: phase.map { [$0] }, cluster: cluster)
     guard let cluster, let region else { return }
     // A federation with a hub forwards writes to it, but kubectl names the cluster that it uses.
-    let hub = outcome.hasData(.nodesTotal) ? nil : outcome.settings[.hub]
+    let hub = outcome.hasData(.nodesTotal) ? nil : outcome.configuration.hub
     let used = outcome.clusters.filter { [cluster, hub].contains($0.name) }
     let homes = used.flatMap(\.members).compactMap(outcome.regionIndex(ofMember:))
     servingClusters = used.map { Labels(.cluster, $0.name) }

@@ -28,8 +28,8 @@ struct DataLossCauses {
   }
 
   private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
-    let hasLag = outcome.duration(ofSetting: .replicationLag, of: service) ?? 0 > 0
-    if outcome.settings[.synchronous, of: service] == "true" {
+    let hasLag = outcome.configuration.duration(of: .replicationLag, for: service) ?? 0 > 0
+    if outcome.configuration.service(service).isSynchronous {
       return causeDespiteStandby(kind, in: service)
     }
     let text =
@@ -51,7 +51,7 @@ struct DataLossCauses {
 
   /// Returns why a synchronous database has lost writes.
   private func causeDespiteStandby(_ kind: WriteLoss, in service: String) -> RootCause {
-    if outcome.settings[.synchronousStandby, of: service] != nil, kind != .standbyGivenUp {
+    if outcome.configuration.service(service).acceptsAnyStandby, kind != .standbyGivenUp {
       return RootCause(
         .setting(.synchronousStandby),
         "writes of \(service) that only a standby near the primary had confirmed",
@@ -64,7 +64,7 @@ struct DataLossCauses {
         nil, naming: [service])
     }
     let text =
-      outcome.settings[.replication, of: service] == "lock"
+      outcome.configuration.service(service).replication == .lock
       ? "Patroni giving up the synchronous standby of \(service)"
       : "a primary of \(service) taking writes while it had no standby"
     return RootCause(.writeLoss(.standbyGivenUp), text, nil, naming: [service])
@@ -73,7 +73,7 @@ struct DataLossCauses {
   /// The sentence on the condition of an automatic failover to another region, if there was one.
   var sentences: [String] {
     let operated = services(with: .promotions, Labels(.kind, Promotion.acrossRegions.rawValue))
-      .filter { outcome.settings[.replication, of: $0] == "primary" }
+      .filter { outcome.configuration.service($0).replication == .primary }
     guard !operated.isEmpty else { return [] }
     return [
       "The failover of \(operated.listed) to another region assumes that the database's operator "

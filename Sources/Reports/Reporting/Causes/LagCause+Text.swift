@@ -11,13 +11,13 @@ extension LagCause {
   /// Returns the description of this cause, with the setting that controls it.
   func cause(in outcome: Outcome) -> RootCause {
     switch self {
-    case .hubWriteLimit where outcome.settings[.federationPreset] == "fleet":
+    case .hubWriteLimit where outcome.configuration.federationPreset == .fleet:
       named("the capacity of Fleet's hub, a rate that is fitted to published figures", nil)
     case .copyRetry where outcome.total(.alarms) > 0:
       named(
         "an agent's backoff after the NOSPACE alarm",
         outcome.system?.failover == .noHub ? nil : .retryBackoff)
-    case .skipped where outcome.settings[.federationPreset] == "linkerd":
+    case .skipped where outcome.configuration.federationPreset == .linkerd:
       named("a mirror that has given up after its retries", nil)
     default: usualCause(in: outcome)
     }
@@ -31,7 +31,7 @@ extension LagCause {
     case .copyWriteLimit:
       named(
         "the rate limit on the copies that an agent writes",
-        outcome.settings[.agentWrites] == nil ? .hubWrites : .agentWrites)
+        outcome.configuration.has(.agentWrites) ? .agentWrites : .hubWrites)
     case .exportLimit: named("the rate limit on the calls that export changes", .exports)
     case .copyWorkers: named("an agent that waits for each write before it begins the next", nil)
     case .claims:
@@ -79,7 +79,8 @@ extension LagCause {
     case .retriesExhausted: named("a hub that has given up after its retries", nil)
     case .skipped: named("a mirror that restarts from a full list, and so misses deletions", nil)
     case .mirrorStopped:
-      named("a mirror that has exited", outcome.settings[.restartAfter].map { _ in .restartAfter })
+      named(
+        "a mirror that has exited", outcome.configuration.has(.restartAfter) ? .restartAfter : nil)
     case .writeRoundTrips:
       named("a mirror beside its source, which copies one revision per round trip", .mirrorBeside)
     case .retransmission:
@@ -89,7 +90,7 @@ extension LagCause {
     case .transit:
       named(
         "round trips and commits on the way",
-        outcome.settings[.faultDiskDelay] == nil ? .rtt : nil)
+        outcome.configuration.has(.faultDiskDelay) ? nil : .rtt)
     }
   }
 }
@@ -110,7 +111,7 @@ extension Outcome {
     let full = clusters.map(\.name).filter { total(.alarms, filter: Labels(.cluster, $0)) > 0 }
     let place =
       full.count == 1 ? "the cluster \(withoutProvider(full[0]))" : "\(full.count) clusters"
-    let hasMirrorExited = settings[.hub] == nil && total(.agentExits) > 0
+    let hasMirrorExited = configuration.hub == nil && total(.agentExits) > 0
     let effect = hasMirrorExited ? ", which makes the mirror exit" : ""
     return RootCause(.lag(.quota), "the NOSPACE alarm of \(place)\(effect)", .quota)
   }
@@ -120,7 +121,7 @@ extension Outcome {
     let worst = runs.flatMap { $0.wholeRunRecords(.leaderless) }.max { $0.scalar < $1.scalar }
     guard let worst, worst.scalar > 0, let name = worst.labels[.cluster] else { return false }
     let member = clusters.first { $0.name == name }?.members.first
-    return settings[.hub].map { $0 == name }
+    return configuration.hub.map { $0 == name }
       ?? (member.flatMap(regionIndex(ofMember:)).map { regions[$0] } == system?.center)
   }
 }

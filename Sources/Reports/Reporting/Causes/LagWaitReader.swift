@@ -104,7 +104,7 @@ extension [MetricRecord] {
 extension Outcome {
   /// Returns "the hub", or the words for another cluster.
   func noun(ofCluster name: String) -> String {
-    guard settings[.hub] == name else { return "the cluster \(withoutProvider(name))" }
+    guard configuration.hub == name else { return "the cluster \(withoutProvider(name))" }
     return system?.failover == .noHub ? "the broker or primary" : "the hub"
   }
 }

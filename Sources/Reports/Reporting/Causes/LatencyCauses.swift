@@ -187,7 +187,8 @@ struct LatencyCauses {
 
   /// Returns the words and the key for the `time` in which `factor` has taken its usual course.
   private func cause(of factor: LatencyFactor, _ time: Int64, _ split: WhySplit) -> RootCause {
-    let (settings, leader) = (outcome.settings, outcome.label(ofMember: split.floor.leader))
+    let configuration = outcome.configuration
+    let leader = configuration.label(ofMember: split.floor.leader)
     func named(_ text: String, _ setting: Setting? = nil) -> RootCause {
       RootCause(.latency(factor), text, setting)
     }
@@ -200,7 +201,7 @@ struct LatencyCauses {
       // Under packet loss, for example, a farther member often completes the quorum.
       let others = split.deciders.dropFirst().filter { $0.shareInPartsPerMillion >= 200_000 }
       let members = [split.deciders.first?.member ?? split.floor.decider] + others.map(\.member)
-      let names = members.map(outcome.label(ofMember:))
+      let names = members.map(configuration.label(ofMember:))
       let words =
         "the round trip for a quorum, from the \(isNew ? "new " : "")leader to the member "
       return RootCause(
@@ -213,8 +214,8 @@ struct LatencyCauses {
         .latency(factor), "the round trip to the \(title), \(leader)", canMove ? .leader : nil,
         naming: [leader])
     // Other clusters forward their writes to the hub, and lease holders connect to it.
-    case .clientTrip where settings[.hub] ?? split.cluster != split.cluster,
-      .clientTrip where settings[.hub] != nil && settings[.leaseTTL] != nil:
+    case .clientTrip where configuration.hub ?? split.cluster != split.cluster,
+      .clientTrip where configuration.hub != nil && configuration.has(.leaseTTL):
       return named("the round trip to the cluster that owns the objects", .hub)
     case .clientTrip: return named("the round trip from the clients to their member", .members)
     case .leaderDisk: return named("the WAL fsync on the leader", disk)
@@ -225,17 +226,17 @@ struct LatencyCauses {
     case .noLeader:
       return outcome.repeatedElections(in: scope(of: split)) ?? named("the wait for a leader")
     case .clientWait: return named("failed attempts and retries")
-    case .serving where outcome.duration(ofSetting: .requestCPU) ?? 0 > time / 2:
+    case .serving where outcome.configuration.duration(of: .requestCPU) ?? 0 > time / 2:
       return RootCause(.queue(.processor), "the CPU time of each request", .requestCPU)
     case .serving: return named("the CPU time within the etcd members")
-    case .apply where settings[.session] != nil:
+    case .apply where configuration.has(.session):
       return named("the wait for a version that the same clients have already seen", .session)
-    case .apply where settings[.applyTime] != nil: return QueueKind.apply.cause(in: outcome)
+    case .apply where configuration.has(.applyTime): return QueueKind.apply.cause(in: outcome)
     // In results before 0.7, this part includes the time of a range.
     case .apply where !Metric.writeLatencies.contains(where: { outcome.hasData($0) }):
       return .unexplained
     case .apply: return named("the wait until the member has applied earlier writes")
-    case .fanOut where settings[.watchProcessing] != nil:
+    case .fanOut where configuration.has(.watchProcessing):
       return named("watchers that read events too slowly", .watchProcessing)
     case .fanOut where phase != .normal: return .unexplained
     case .fanOut:

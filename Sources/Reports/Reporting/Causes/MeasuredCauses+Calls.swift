@@ -89,7 +89,7 @@ extension MeasuredCauses {
     var part = blocker.part(amount, service: service, in: outcome)
     guard blocker.stopsAPI else { return part }
     part.cause.brief = part.cause.text
-    let holdsLock = outcome.settings[.replication, of: service] == "lock"
+    let holdsLock = outcome.configuration.service(service).replication == .lock
     part.cause.words +=
       holdsLock
       ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
@@ -116,7 +116,7 @@ extension MeasuredCauses {
       .deadEndpoints
     case .deadPod where !hasNodes:
       ofService("a cluster in which \(service) has no endpoint left")
-    case .unreachable where outcome.settings[.replication, of: service] != nil:
+    case .unreachable where outcome.configuration.service(service).replication != nil:
       Blocker.primaryCutOff.part(0, service: service, in: outcome).cause
     case .unreachable: named("routing to pods in a region that is cut off", .routing)
     case .deadNode: named("dead nodes that the load balancer still uses", .nodeCheck)
@@ -126,7 +126,7 @@ extension MeasuredCauses {
     case .overload:
       ofService(
         "the overload of the pods of \(service)",
-        outcome.settings[.endpoints, of: service] == nil ? .replicas : .podRate)
+        outcome.configuration.service(service).hasFixedEndpoints ? .podRate : .replicas)
     case .noLeader: ofService("\(service) having no leader or primary")
     case .timeout: RootCause(.call(failure), "responses that take longer than the users wait", nil)
     case .lookup: ofService("failed lookups of the name \(service)")

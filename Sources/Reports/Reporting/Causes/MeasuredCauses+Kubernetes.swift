@@ -122,23 +122,23 @@ extension MeasuredCauses {
   /// Returns the stages of the rollout of `figure`; nil if it does not finish.
   func rollout(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     guard let total = figure.value else { return nil }
-    let (run, settings) = (outcome.runs[figure.worstRun], outcome.settings)
+    let (run, configuration) = (outcome.runs[figure.worstRun], outcome.configuration)
     func time(_ stage: String) -> Int64 {
       run.histogram(.rolloutStage, filter: figure.filter.with(kind: stage))?.value(of: .max) ?? 0
     }
     let (applied, hasHub) = (
-      max(time("applied"), time("fetched")), settings[.division] != nil
+      max(time("applied"), time("fetched")), configuration.has(.division)
     )
     let throttled =
       run.number(.rolloutWaits, figure.filter.with(kind: Blocker.rateLimit.rawValue))
       ?? run.histogram(.rolloutThrottled, filter: figure.filter)?.value(of: .max) ?? 0
     let ready = hasHub && time("ready") > applied ? time("ready") : total
-    let wave = [Setting.gitOpsWave, .hubWave].first { settings[$0] != nil }
+    let wave = [Setting.gitOpsWave, .hubWave].first(where: configuration.has)
     let isNormal = row.isNormal
     let stages: [Breakdown.Part] = [
       .init(
         "fetch", .rollout(.fetch), "the wait for the next poll of Git",
-        settings[.webhook] == "true" ? nil : .webhook, time("fetched")),
+        configuration.hasWebhook ? nil : .webhook, time("fetched")),
       wave != nil && isNormal
         ? .init("waves", .rollout(.waves), "the wait for the earlier waves", wave, applied)
         : .init(

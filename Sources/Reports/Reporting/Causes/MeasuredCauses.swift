@@ -18,7 +18,7 @@ package struct MeasuredCauses {
 
   package init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
-    let hasSlowWatchers = outcome.settings[.watchProcessing] != nil
+    let hasSlowWatchers = outcome.configuration.has(.watchProcessing)
     let requests = ScoreRow.latencies.filter {
       $0.measured?.quantity.isRequest == true || hasSlowWatchers && $0.measured?.quantity == .watch
     }

@@ -35,8 +35,8 @@ struct MeasuredEvents {
     found += outcome.returningAlarm + outcome.lateConnections
     // The requests of kubectl have no waits of their own, which would show a stall.
     let stall = outcome.hasData(.nodesTotal) ? outcome.histogram(.walFsync).max : 0
-    if outcome.settings[.faultDiskDelay] == nil, worst(.elections) > 0,
-      stall >= outcome.duration(ofSetting: .electionTimeout) ?? .max
+    if !outcome.configuration.has(.faultDiskDelay), worst(.elections) > 0,
+      stall >= outcome.configuration.duration(of: .electionTimeout) ?? .max
     {
       let disk = RootCause(
         .latency(.leaderDisk), "The disk stalls for up to \(PlainNumber.duration(stall))", .disk)
@@ -66,8 +66,8 @@ struct MeasuredEvents {
         .setting(.evictAfter), "the hub's eviction of a cluster that still runs them", .evictAfter)
       return Reason(cause, in: outcome)
     }
-    let defects = outcome.steps.compactMap { outcome.settings[.defect, of: $0.text] }
-    if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
+    let isNeverReady = outcome.steps.contains { outcome.configuration.step($0.text).isNeverReady }
+    if [.podsMissingFor, .podsDown].contains(row), isNeverReady {
       return Reason("because the pods of the bad version never become ready")
     }
     if let cause = row == .catchUp ? causeOfCatchUp : causeOfSlowdown(in: row) {
@@ -118,7 +118,7 @@ struct MeasuredEvents {
     }
     let stalls = outcome.histogram(.retransmissionWait, filter: figure.place)
     if measured.isTail, stalls.max >= time / 2 { return .retransmission }
-    if outcome.faults.isEmpty, outcome.duration(ofSetting: .stepTime) ?? 0 >= time / 2 {
+    if outcome.faults.isEmpty, outcome.configuration.duration(of: .stepTime) ?? 0 >= time / 2 {
       return StageCauses(in: outcome).cause(of: .backendBlocked, [])
     }
     let scope = CauseScope(
@@ -163,7 +163,7 @@ struct MeasuredEvents {
       let (own, key) = (Labels(.service, service), Setting.maxReplicas.path(of: service))
       let needed = worst(.neededReplicas, own)
       // A limit that the pods never reach in this run would hold them back next.
-      if let limit = outcome.settings[key].flatMap({ Int64($0) }), limit < needed,
+      if let limit = outcome.configuration.service(service).maxReplicas, limit < needed,
         outcome.clusters.count == 1, card.isUnended(.callDowntime),
         worst(causes, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
       {
@@ -194,7 +194,9 @@ struct MeasuredEvents {
     guard let before = deciders[0], let during = deciders[1],
       outcome.regionIndex(ofMember: before) != outcome.regionIndex(ofMember: during)
     else { return nil }
-    let (new, old) = (outcome.label(ofMember: during), outcome.label(ofMember: before))
+    let (new, old) = (
+      outcome.configuration.label(ofMember: during), outcome.configuration.label(ofMember: before)
+    )
     let period = PeriodWords(outcome).during.capitalizedFirst
     return "\(period), \(new) completes the quorum instead of \(old)."
   }
@@ -205,7 +207,7 @@ struct MeasuredEvents {
       outcome.histogram(.aftermath, filter: Labels(.kind, impact.rawValue)).value(of: .max)
     }
     let isOrphaned =
-      outcome.settings[.deletion] == "orphan"
+      outcome.configuration.orphansCopies
       && outcome.hasData(.rolloutPods, filter: Labels(.operation, "delete"))
     // An edit that is still in place counts until the end of the run.
     let staysEdited = card[.drift]?.value.map { time in
@@ -309,7 +311,7 @@ struct MeasuredEvents {
     {
       return Reason(blocker.part(0, cluster: last[.cluster], in: outcome).cause, in: outcome)
     }
-    let isStuck = outcome.settings[.defect, of: filter[.load] ?? ""] == "unready"
+    let isStuck = outcome.configuration.step(filter[.load] ?? "").isNeverReady
     let reason =
       isStuck
       ? reasons[0] : reasons.first { worst(.rolloutsUnfinished, filter.with(kind: $0.key)) > 0 }

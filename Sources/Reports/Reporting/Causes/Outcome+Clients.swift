@@ -23,7 +23,7 @@ extension Outcome {
         "\(clients) reconnect up to \(PlainNumber.duration(backoff)) late under gRPC's backoff")
     }
     guard !clauses.isEmpty else { return [] }
-    let isPinned = stop > 0 && settings[.etcdServers] == "local"
+    let isPinned = stop > 0 && configuration.usesLocalEtcd
     let key = isPinned ? " (`\(Setting.etcdServers.rawValue)` is local)" : ""
     return [clauses.joined(separator: ", and ").capitalizedFirst + key + "."]
   }
@@ -96,7 +96,8 @@ extension RenewalObstacle {
     case .noQuorum: "the loss of etcd's quorum"
     case .unseenRenewals: "a leader that has not seen their renewals"
     case .noLeader: "keepalives at a member that has no leader"
-    case .backendBlocked where outcome.settings[.stepTime] == nil: "a member loading its database"
+    case .backendBlocked where !outcome.configuration.has(.stepTime):
+      "a member loading its database"
     case .backendBlocked: "keepalives that wait for a defragmentation"
     case .leadershipCheck: "a stalled leader that must confirm its leadership before each renewal"
     case .applyBacklog: "renewals that wait until the leader has applied its backlog"

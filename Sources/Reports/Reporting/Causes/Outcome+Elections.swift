@@ -24,7 +24,7 @@ extension Outcome {
   func failingElections(in scope: CauseScope) -> RootCause? {
     if let repeated = repeatedElections(in: scope) { return repeated }
     let leaderless = value(.leaderless, .value, filter: scope.clusterFilter).present.max() ?? 0
-    guard leaderless / 10 > duration(ofSetting: .electionTimeout) ?? .max else { return nil }
+    guard leaderless / 10 > configuration.duration(of: .electionTimeout) ?? .max else { return nil }
     return causeInLinks("elections that never settle", scope)
   }
 
@@ -56,7 +56,7 @@ extension Outcome {
   private func causeInLinks(_ elections: String, _ scope: CauseScope) -> RootCause? {
     let key = Setting.electionTimeout
     // If the clusters have different timeouts, etcd's default stands for them.
-    let longTrip = (duration(ofSetting: key) ?? 1_000_000_000) / 4
+    let longTrip = (configuration.duration(of: key) ?? 1_000_000_000) / 4
     if Bottleneck(in: self, scope, waitingAtLeast: longTrip / 2, where: { $0 == .linkDelay }) != nil
     {
       return RootCause(.unstableLeader, "\(elections) while the fault delays a link", key)

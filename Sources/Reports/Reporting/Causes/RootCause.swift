@@ -58,7 +58,7 @@ package struct RootCause: Equatable, Sendable {
   /// cannot be set below the first, so it cannot halve a short one.
   func lasting(_ time: Int64, in outcome: Outcome) -> RootCause {
     var cause = self
-    let first = outcome.duration(ofSetting: .firstRetry) ?? 0
+    let first = outcome.configuration.duration(of: .firstRetry) ?? 0
     if setting == .retryBackoff, time / 2 <= first { cause.setting = .firstRetry }
     return cause
   }
@@ -96,7 +96,9 @@ package struct RootCause: Equatable, Sendable {
   func setting(in outcome: Outcome) -> String? {
     if isUpToProvider(in: outcome) || services.count > 1 { return nil }
     // A kubelet renews its Lease every 10 s, so such a short grace period leaves little to gain.
-    if setting == .nodeGrace, outcome.duration(ofSetting: .nodeGrace) ?? .max < 30_000_000_000 {
+    if setting == .nodeGrace,
+      outcome.configuration.duration(of: .nodeGrace) ?? .max < 30_000_000_000
+    {
       return nil
     }
     // The clusters of a federation are usually declared with `perRegion`, which excludes this key.
@@ -109,7 +111,7 @@ package struct RootCause: Equatable, Sendable {
     }
     guard let path = setting?.path(of: service) else { return nil }
     // Services can be declared at the top level or in the federation.
-    if path.hasPrefix("services."), outcome.settings[.federatedServices] != nil {
+    if path.hasPrefix("services."), outcome.configuration.has(.federatedServices) {
       return "federation.\(path)"
     }
     guard outcome.hasData(.nodesTotal) else { return path }
@@ -119,7 +121,7 @@ package struct RootCause: Equatable, Sendable {
   }
 
   private func isUpToProvider(in outcome: Outcome) -> Bool {
-    guard let setting, outcome.settings[.isManaged] ?? "false" != "false" else { return false }
+    guard let setting, outcome.configuration.management != .user else { return false }
     return [.nodeGrace, .taintEvery, .controllerRate, .seats].contains(setting)
       || setting.rawValue.hasPrefix("groups.") && setting != .members
   }
@@ -140,7 +142,7 @@ package struct RootCause: Equatable, Sendable {
   }
 
   private func settingWithValue(in outcome: Outcome, scale: Quantity.Scale?) -> String? {
-    if isUpToProvider(in: outcome), outcome.settings[.isManaged] == "true" {
+    if isUpToProvider(in: outcome), outcome.configuration.management == .provider {
       return "the provider sets this"
     }
     // No operator can choose a slighter fault.
@@ -151,7 +153,7 @@ package struct RootCause: Equatable, Sendable {
       return "`\(key)`"
     }
     if value == "0ns" { value = "0s" }
-    if let scale, let time = outcome.duration(ofSetting: setting, of: service) {
+    if let scale, let time = outcome.configuration.duration(of: setting, for: service) {
       guard time >= scale.size / 10 else { return "`\(key)`" }
       value = PlainNumber.duration(time, in: scale)
     }
@@ -167,13 +169,5 @@ extension Outcome {
         == faults.count
     else { return nil }
     return faults.firstIndex { $0.kind == .partition }
-  }
-
-  /// Returns a setting in nanoseconds; nil if it is absent or is not a duration.
-  func duration(ofSetting key: Setting, of service: String = "") -> Int64? {
-    guard let text = settings[key, of: service], let time = ParsedQuantity(text), time.isDuration,
-      time.value < 1e18
-    else { return nil }
-    return Int64(time.value.rounded())
   }
 }

@@ -34,7 +34,7 @@ struct StageCauses {
   /// Returns the cause of a `stage` in which the clients wait for another cluster than their own.
   private func causeInHub(_ stage: DowntimeStage, _ records: [MetricRecord]) -> RootCause? {
     let clusters = records.compactMap { $0.labels[.to]?.split(separator: "/").first }
-    guard let hub = outcome.settings[.hub], hub != scope.cluster, clusters.contains(hub[...])
+    guard let hub = outcome.configuration.hub, hub != scope.cluster, clusters.contains(hub[...])
     else { return nil }
     let name = outcome.noun(ofCluster: hub)
     return switch stage {
@@ -93,7 +93,7 @@ struct StageCauses {
         ?? RootCause(
           .stage(stage), "an election forced by a returning member without pre-vote", .preVote)
     case .spuriousElection:
-      let timeout = outcome.duration(ofSetting: .electionTimeout) ?? .max
+      let timeout = outcome.configuration.duration(of: .electionTimeout) ?? .max
       return outcome.causeOfStepDowns(in: scope, areRepeated: length / 10 > timeout)
     default: return nil
     }
@@ -102,7 +102,8 @@ struct StageCauses {
   private func causeInConnections(_ stage: DowntimeStage, _ records: [MetricRecord]) -> RootCause? {
     let names = records.compactMap { $0.labels[.to]?.split(separator: "/").last }.distinct
     let member =
-      names.count == 1 ? "the member \(outcome.label(ofMember: String(names[0])))" : "members"
+      names.count == 1
+      ? "the member \(outcome.configuration.label(ofMember: String(names[0])))" : "members"
     let whichIs = names.count == 1 ? ", which is" : " that are"
     return switch stage {
     case .memberCutOff:
@@ -121,7 +122,7 @@ struct StageCauses {
       RootCause(.stage(stage), "gRPC's backoff before the clients connect again", nil)
     case .clientTimeout
     where !outcome.hasData(.keepAliveTimeouts)
-      && (outcome.settings[.keepAlive] != nil || timeout == nil):
+      && (outcome.configuration.has(.keepAlive) || timeout == nil):
       RootCause(
         .stage(stage), agents: "clients", "keep their connection to an unresponsive member", nil)
     case .clientTimeout:
@@ -162,7 +163,7 @@ struct StageCauses {
       return RootCause(
         .stage(stage), "a member catching up, limited by \(queue.cause.text)", queue.cause.setting)
     case .backendBlocked:
-      return outcome.settings[.stepTime] == nil
+      return !outcome.configuration.has(.stepTime)
         ? RootCause(.stage(stage), "a member loading its database", .diskThroughput)
         : RootCause(.stage(stage), "defragmentation, which blocks the member's backend", .stepTime)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
@@ -177,7 +178,7 @@ struct StageCauses {
 
   /// The queue that was long for a good part of the harm; nil if there is none.
   var queue: RootCause? {
-    let wait = min(100_000_000, (outcome.duration(ofSetting: .clientTimeout) ?? .max) / 4)
+    let wait = min(100_000_000, (outcome.configuration.duration(of: .clientTimeout) ?? .max) / 4)
     return Bottleneck(
       in: outcome, scope, waitingAtLeast: wait, lasting: length / 4, where: outcome.canHoldUpRaft
     )?.cause

@@ -14,7 +14,10 @@ struct LeaderChart {
   func lines() -> [Line] {
     guard runs.contains(where: { !$0.timeline.isEmpty }) else { return [] }
     let plot = TerminalPlot(
-      frame, left: outcomes.flatMap { $0.clusters.flatMap(\.members).map($0.label(ofMember:)) },
+      frame,
+      left: outcomes.flatMap {
+        $0.clusters.flatMap(\.members).map($0.configuration.label(ofMember:))
+      },
       right: [""])
     let axis = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     var lines = frame.titleLines(
@@ -29,7 +32,8 @@ struct LeaderChart {
       }
       lines += members.prefix(Self.mostMembers).map {
         plot.labeledRow(
-          outcome.label(ofMember: $1), roleTimelineText(of: $1, in: $0, run, axis, outcome))
+          outcome.configuration.label(ofMember: $1),
+          roleTimelineText(of: $1, in: $0, run, axis, outcome))
       }
       let rest = members.count - Self.mostMembers
       if rest > 0 { lines.append(plot.labeledRow("", "\(counted(rest, "more member")) not shown")) }
@@ -84,7 +88,7 @@ struct LeaderChart {
       for interval in run.leaders(of: cluster, until: outcome.duration) {
         let (term, start) = (interval.leader == nil ? "-" : "\(interval.term)", interval.start)
         table.addRow([
-          cluster, outcome.label(ofMember: interval.leader ?? "none"), term,
+          cluster, outcome.configuration.label(ofMember: interval.leader ?? "none"), term,
           Quantity.duration.text(start),
         ])
       }

@@ -167,7 +167,7 @@ struct StoryPanel {
     switch topic {
     case .calls:
       let loads = outcome.labelValues(.load, of: .callsOffered)
-      let isPooled = loads.contains { outcome.settings[.calledService, of: $0] != nil }
+      let isPooled = loads.contains { outcome.configuration.load($0).service != nil }
       return "Successful calls\(isPooled ? " of all services" : "")"
     case .requests:
       let down = designs.filter { $0.card.showsHarm(.apiDowntime) }

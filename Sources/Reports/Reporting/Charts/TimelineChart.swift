@@ -196,7 +196,7 @@ struct TimelineChart {
     let all = source.outcome.clusters.map {
       runs[source.scenario].leaders(of: $0.name, until: .max).map { interval in
         var shown = interval
-        shown.leader = interval.leader.map(outcomes[source.scenario].label(ofMember:))
+        shown.leader = interval.leader.map(outcomes[source.scenario].configuration.label(ofMember:))
         return shown
       }
     }

@@ -64,7 +64,7 @@ struct ServiceChart {
     let legend =
       "A strip names the clusters that lookups return. It is stale while listed endpoints are "
       + "gone (shaded), or unreachable or behind (dashed)."
-    let isProxied = { (run: ObjectRun) in run.outcome.settings[.endpointChoice] == "ambassador" }
+    let isProxied = { (run: ObjectRun) in run.outcome.configuration.usesAmbassador }
     let proxies = runs.filter(isProxied).map { source in
       let place = source.name.isEmpty ? "" : " in \(source.name)"
       return "The callers' proxies\(place) eject failing endpoints that stay listed."

@@ -38,7 +38,9 @@ struct ReplayCaptions {
     _ events: [TimelineEvent], _ kind: TimelineEvent.Kind,
     _ verb: (singular: String, plural: String)
   ) -> String {
-    let names = events.filter { $0.kind == kind }.map { outcome.label(ofMember: $0.subject) }
+    let names = events.filter { $0.kind == kind }.map {
+      outcome.configuration.label(ofMember: $0.subject)
+    }
     let subject = names.count > 4 ? "\(names.count) members" : names.listed
     return names.isEmpty ? "" : "\(subject) \(names.count == 1 ? verb.singular : verb.plural)"
   }
@@ -46,7 +48,7 @@ struct ReplayCaptions {
   /// Returns a change of leadership as a clause; empty for any other event.
   private func leaderChangeClause(_ event: TimelineEvent) -> String {
     let cluster = hasOneCluster ? "" : " in \(outcome.withoutProvider(event.cluster))"
-    let member = outcome.label(ofMember: event.subject)
+    let member = outcome.configuration.label(ofMember: event.subject)
     return switch event.kind {
     case .leaderElected: "\(member) is elected leader\(cluster)"
     case .leaderLost: "the leader \(member)\(cluster) loses its quorum"

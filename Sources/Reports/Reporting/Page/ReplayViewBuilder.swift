@@ -24,7 +24,9 @@ struct ReplayViewBuilder {
     return ReplayView(
       name: name,
       sites: history.sites.map {
-        .init(name: $0.name, members: $0.members.map(\.name).map(outcome.label(ofMember:)))
+        .init(
+          name: $0.name, members: $0.members.map(\.name).map(outcome.configuration.label(ofMember:))
+        )
       },
       links: history.links, snapshots: snapshots,
       start: runs.lazy.compactMap(\.timeInFirstFault).first ?? runs[0].timeUnderLoad, lanes: lanes,

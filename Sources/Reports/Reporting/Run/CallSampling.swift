@@ -53,7 +53,7 @@ struct CallSampling {
 
   /// The warning that chance decides whether a fault hits any kept connection, or none.
   private var fewConnections: [String] {
-    guard outcomes.contains(where: { $0.settings[.tooFewConnections] != nil }) else {
+    guard outcomes.contains(where: { $0.configuration.has(.tooFewConnections) }) else {
       return []
     }
     return [

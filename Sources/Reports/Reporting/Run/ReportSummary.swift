@@ -132,7 +132,7 @@ package struct ReportSummary {
   /// The federation presets, what the scenarios leave to the defaults of GitOps, and the prices.
   var assumptions: [String] {
     let hosted = outcomes.compactMap { outcome in
-      outcome.settings[.hostedNear].map(outcome.withoutProvider)
+      outcome.configuration.assumedGitRegion.map(outcome.withoutProvider)
     }
     return outcomes.federationPresets
       + hosted.prefix(1).map {

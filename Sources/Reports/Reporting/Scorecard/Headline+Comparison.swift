@@ -269,7 +269,7 @@ extension Headline {
 extension Outcome {
   /// Whether the design has several clusters, and neither a federation nor GitOps joins them.
   var sharesNothing: Bool {
-    clusters.count > 1 && !hasFederation && settings[.gitOpsTool] == nil
+    clusters.count > 1 && !hasFederation && configuration.gitOpsTool == nil
   }
 }
 

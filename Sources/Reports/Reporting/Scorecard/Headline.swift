@@ -131,15 +131,17 @@ struct Headline {
   /// A clause on how the users connect, on which their downtime depends; empty if they have none.
   var clients: [String] {
     guard table.harms.contains(where: { $0 == .callDowntime || $0 == .callsFailed }),
-      let kind = outcomes.common({ $0.settings[.connection] }) ?? nil
+      let kind = outcomes.common({ $0.configuration.connection }) ?? nil
     else { return [] }
-    let habits = [
-      "new": "open a new connection for each call", "pool": "keep a pool of HTTP/1.1 connections",
-      "http2": "keep HTTP/2 connections without pings",
-      "http2Pings": "keep HTTP/2 connections with pings",
-    ]
-    let isProxied = outcomes.allSatisfy { $0.settings[.connectionsEndAt] != nil }
-    return habits[kind].map { ["users \($0)\(isProxied ? ", which end at the proxy" : "")"] } ?? []
+    let habit =
+      switch kind {
+      case .new: "open a new connection for each call"
+      case .pool: "keep a pool of HTTP/1.1 connections"
+      case .http2: "keep HTTP/2 connections without pings"
+      case .http2Pings: "keep HTTP/2 connections with pings"
+      }
+    let isProxied = outcomes.allSatisfy { $0.configuration.has(.connectionsEndAt) }
+    return ["users \(habit)\(isProxied ? ", which end at the proxy" : "")"]
   }
 
   /// The clauses that say that no request failed; empty if any did, or if none was made.

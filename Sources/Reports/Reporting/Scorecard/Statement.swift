@@ -307,7 +307,7 @@ package struct Statement {
 
   private func hasSameUsers(_ one: CallOutage, _ other: CallOutage) -> Bool {
     let services = [one, other].map {
-      outcome.settings[.calledService, of: $0.downtime.filter[.load] ?? ""]
+      outcome.configuration.load($0.downtime.filter[.load] ?? "").service
     }
     return services == [nil, nil] ? load(of: one) == load(of: other) : services[0] == services[1]
   }
@@ -315,12 +315,12 @@ package struct Statement {
   /// Returns the words for the load of `outage`; empty if all loads of its region fare alike.
   private func load(of outage: CallOutage) -> String {
     let own = outage.downtime.filter
-    let isNamed = outcome.settings[.calledService, of: own[.load] ?? ""] != nil
+    let isNamed = outcome.configuration.load(own[.load] ?? "").service != nil
     let cause = isNamed ? reason(for: outage)?.cause : nil
     let services = card.callOutages.filter {
       isNamed && region(of: $0) == region(of: outage) && isAlike($0, outage)
         && reason(for: $0)?.cause == cause
-    }.compactMap { outcome.settings[.calledService, of: $0.downtime.filter[.load] ?? ""] }.distinct
+    }.compactMap { outcome.configuration.load($0.downtime.filter[.load] ?? "").service }.distinct
     if services.count > 4 { return " of \(services[0]) and \(services.count - 1) other services" }
     if !services.isEmpty { return " of \(services.listed)" }
     let all = outcome.runs[0].wholeRunRecords(.callDowntime).count {
@@ -350,7 +350,7 @@ package struct Statement {
     switch row {
     case .podsMissingFor, .podsDown:
       scope.owner = figure.filter[.service]
-      scope.isOnlyPod = scope.owner.map { outcome.settings[.replicas, of: $0] } == "1"
+      scope.isOnlyPod = scope.owner.map { outcome.configuration.service($0).replicas } == 1
       scope.share =
         card[.podsDown]?.filter[.service] == scope.owner
         ? card[.podsDown]?.value.map(PlainNumber.share) : nil
@@ -390,7 +390,7 @@ package struct Statement {
   }
 
   private func name(ofCluster cluster: String) -> String {
-    outcome.settings[.hub] == cluster && outcome.system?.failover != .noHub
+    outcome.configuration.hub == cluster && outcome.system?.failover != .noHub
       ? "the hub" : "the cluster \(cluster)"
   }
 }

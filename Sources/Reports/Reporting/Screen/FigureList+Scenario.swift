@@ -35,7 +35,7 @@ extension FigureList {
   private var rates: [String] {
     let loads = RequestKind.allCases.flatMap { values(.load, of: $0.metric) }.distinct
     let loops = loads.filter { load in
-      outcomes.contains { $0.settings[.closedLoopClients, of: load] != nil }
+      outcomes.contains { $0.configuration.load(load).isClosedLoop }
     }
     return loops.prefix(3).flatMap { load -> [String] in
       let name = "successes per second\(loops.count > 1 ? " of \(load)" : "")"
@@ -106,11 +106,9 @@ extension FigureList {
 extension Outcome {
   /// Returns the time in which a closed loop runs; nil if that is the whole run.
   fileprivate func period(ofLoad load: String) -> ExpectRule.Window? {
-    let ends = settings[.loadPeriod, of: load]?.split(separator: "..").compactMap {
-      Int64($0.prefix(while: \.isNumber))
+    configuration.load(load).period.map {
+      ExpectRule.Window(from: $0.from, to: min($0.to, duration))
     }
-    guard let ends, ends.count == 2 else { return nil }
-    return ExpectRule.Window(from: ends[0], to: min(ends[1], duration))
   }
 
   /// Returns the successes of `load` in thousandths per second of the measured time in which it

@@ -26,7 +26,7 @@ struct ScreenColumn {
     guard summary.outcomes.count == 1 else { return [] }
     let (outcome, whole) = (summary.outcomes[0], summary.table.cards[0])
     let loads = outcome.labelValues(.load, of: .callsOffered)
-    let services = loads.map { outcome.settings[.calledService, of: $0] }.grouped(by: loads)
+    let services = loads.map { outcome.configuration.load($0).service }.grouped(by: loads)
     let clusters = outcome.hasFederation || !loads.isEmpty ? [] : outcome.clusters.map(\.name)
     let requests: Metric = outcome.hasData(.nodesTotal) ? .apiCommands : .operationsOffered
     let clients = [requests, .callsOffered].flatMap { outcome.labelValues(.region, of: $0) }

@@ -63,9 +63,6 @@ extension Outcome {
       .max { names[$0].count < names[$1].count }
   }
 
-  /// Returns how a report shows the member called `name`, which includes its real zone.
-  func label(ofMember name: String) -> String { settings[.memberLabel, of: name] ?? name }
-
   /// Returns whether the time that `metric` measures had not ended with some run.
   func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
     guard runs.allSatisfy(\.cutShort.isEmpty) else {
@@ -78,7 +75,7 @@ extension Outcome {
 
   /// Returns the service whose calls `figure` measures; nil if it does not tell services apart.
   func service(of figure: ScoreFigure) -> String? {
-    figure.filter[.load].flatMap { settings[.calledService, of: $0] }
+    figure.filter[.load].flatMap { configuration.load($0).service }
   }
 
   /// Returns the sum of a scalar metric over all runs.

@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimResults
 
 /// The x axis of a sweep. Numbers are drawn to scale, logarithmically if they span a factor of ten.
 /// Other values are evenly spaced.

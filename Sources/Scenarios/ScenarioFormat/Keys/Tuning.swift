@@ -1,4 +1,5 @@
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// A value of a key that an operator could choose, and that `--advise` may therefore try.

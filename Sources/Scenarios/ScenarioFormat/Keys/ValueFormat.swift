@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// How values of a Swift type are written in a scenario file and in the resolved scenario.

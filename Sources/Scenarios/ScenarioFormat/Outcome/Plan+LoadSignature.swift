@@ -1,6 +1,7 @@
 import FedsimFederation
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 extension Plan {

@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 /// The reason why a text is no quantity.
 enum QuantityProblem: Error, Equatable {

@@ -1,4 +1,5 @@
 import FedsimPlans
+import FedsimResults
 
 /// A range between two quantities of one kind, such as "1ms" to "300ms", or "3" to "9".
 package struct QuantityRange: Hashable, Sendable {

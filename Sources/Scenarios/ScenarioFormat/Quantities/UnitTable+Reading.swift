@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 extension UnitTable {
   /// The quantity that `text` writes, in grains: a number and its unit, of durations one or more. 0

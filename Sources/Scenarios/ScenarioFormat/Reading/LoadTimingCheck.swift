@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// Finds a load that cannot send a request in any seed. A run reports the loads that send nothing

@@ -1,4 +1,5 @@
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 extension MachinePlan {

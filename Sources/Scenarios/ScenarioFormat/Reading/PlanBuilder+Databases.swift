@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimFederation
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 import FedsimText
 

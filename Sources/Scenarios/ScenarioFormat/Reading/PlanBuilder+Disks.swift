@@ -1,6 +1,7 @@
 import FedsimJSON
 import FedsimPlans
 import FedsimRegions
+import FedsimResults
 
 extension PlanBuilder {
   /// The disk of each region's members of one group.

@@ -1,6 +1,7 @@
 import FedsimJSON
 import FedsimPlans
 import FedsimRegions
+import FedsimResults
 import FedsimSimKernel
 
 extension PlanBuilder {

@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 extension PlanBuilder {

@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
 import FedsimRegions
+import FedsimResults
 import FedsimSimKernel
 
 /// The values of a `regionLoss` fault's `region` that take down every failure domain with members,

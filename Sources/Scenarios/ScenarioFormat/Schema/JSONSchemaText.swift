@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 /// Writes the table of keys as a JSON Schema.
 struct JSONSchemaText {

@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 extension SchemaType {
   /// The type with its limits or its choices, in the words of the reference page.

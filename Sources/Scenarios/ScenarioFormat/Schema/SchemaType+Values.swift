@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 extension SchemaType {
   /// The reason why a value is not of a type.

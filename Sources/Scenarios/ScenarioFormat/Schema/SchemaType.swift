@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 
 /// The type of the value that a key of a scenario takes.
 public indirect enum SchemaType: Sendable {

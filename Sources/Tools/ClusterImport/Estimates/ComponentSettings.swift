@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimText
 
 /// The scenario keys that the flags of the API server, the managers and the kubelet give.

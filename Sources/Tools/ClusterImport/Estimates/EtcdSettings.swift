@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimText
 
 /// The scenario keys of the imported etcd cluster, other than its members.

@@ -1,4 +1,5 @@
 import FedsimPlans
+import FedsimResults
 import FedsimText
 
 /// Hands out the values of a configuration, and names each setting that is not applied.

@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimText
 
 /// A part of a scenario that is being written, with the origin of each value as a comment.

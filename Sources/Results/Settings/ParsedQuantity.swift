@@ -1,16 +1,14 @@
-import FedsimPlans
-
 /// A number with a unit that is parsed from formatted text. Results and saved sweeps have their
 /// settings only as text.
-struct ParsedQuantity {
+package struct ParsedQuantity {
   /// The value in the base unit of its kind, such as nanoseconds or bytes.
-  let value: Double
+  package let value: Double
   /// The number and the unit, separated by a space where that is customary: "1.79 s", "5%".
-  let text: String
-  let isDuration: Bool
+  package let text: String
+  package let isDuration: Bool
 
   /// Reads "1.79s", "1,200/s", "$2.50" or "7"; fails for anything else.
-  init?(_ word: some StringProtocol) {
+  package init?(_ word: some StringProtocol) {
     let rest = word.drop { $0 == "$" }
     let digits = rest.prefix { $0.isNumber || $0 == "." || $0 == "," }
     let unit = rest.dropFirst(digits.count).drop { $0 == " " }

@@ -136,6 +136,23 @@ package enum Setting: String, CaseIterable, Sendable {
   package func path(of owner: String = "") -> String {
     rawValue.replacing("*.", with: owner.isEmpty ? "" : "\(owner).")
   }
+
+  /// The settings of a service, load or step, with the parts of their paths around its name.
+  private static let patterns: [(setting: Setting, prefix: String, suffix: String)] =
+    allCases.compactMap { setting in
+      let parts = setting.rawValue.split(separator: "*").map(String.init)
+      return parts.count == 2 ? (setting, parts[0], parts[1]) : nil
+    }
+
+  /// Returns the setting and the owner for which `path(of:)` gives `path`; nil if it has no owner.
+  static func owned(at path: String) -> (setting: Setting, owner: String)? {
+    for (setting, prefix, suffix) in patterns where path.hasPrefix(prefix) && path.hasSuffix(suffix)
+    {
+      let owner = path.dropFirst(prefix.count).dropLast(suffix.count)
+      if !owner.isEmpty { return (setting, String(owner)) }
+    }
+    return nil
+  }
 }
 
 extension [String: String] {
