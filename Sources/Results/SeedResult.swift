@@ -1,3 +1,4 @@
+import FedsimSimKernel
 import FedsimStatistics
 
 /// The result of one seed of one scenario.
@@ -43,6 +44,8 @@ public struct SeedResult: Sendable {
   public var objects: [ObjectHistory] = []
   /// The endpoints that each cluster had discovered of the exported services.
   public var services: [ObjectHistory] = []
+  /// What the records mean if an earlier release has saved them.
+  @Indirect var upgrade: RunUpgrade = RunUpgrade()
 
   public init(
     seed: UInt64, digest: String, isComplete: Bool, events: UInt64, endTime: Int64,

@@ -5,7 +5,7 @@ import FedsimStatistics
 // the worst kind among the requests that have ended, so that a total outage fails 100% of them.
 extension FigureReader {
   /// Returns that share in the worst region, in one `phase` or in the whole run; nil if no request
-  /// has failed, and for a result from before 0.9.
+  /// has failed, or if the failures are not recorded by their kind.
   func failedShareOfWorstKind(in phase: RunPhase?) -> ScoreFigure? {
     guard outcome.hasData(.failedOfKind) else { return nil }
     // The requests to independent clusters are not mixed.

@@ -36,14 +36,7 @@ extension FigureReader {
         var figure = computed(
           .callDowntime, record.labels, number: { $0.number(.callDowntime, record.labels) })
       else { continue }
-      let place = Labels(record.labels.pairs.filter { $0.name == .region })
-      figure.markUnrecovered { run in
-        // Results before 0.5 mark only the region.
-        outcome.runs[run].records(of: .callDowntimeBy).isEmpty
-          ? outcome.runs[run].number(.unrecovered, place.with(kind: Metric.callDowntime.rawValue))
-            != nil
-          : !outcome.runs[run].remainingBlockers(of: .callDowntimeBy, record.labels).isEmpty
-      }
+      figure.markUnrecovered { outcome.runs[$0].areUsersStillDown(record.labels) }
       found.append(
         CallOutage(
           downtime: figure,
@@ -94,14 +87,6 @@ extension FigureReader {
     outcome.labelValues(.service, of: metric).compactMap {
       worstSeed(metric, Labels.none.adding(.service, $0))
     }
-  }
-}
-
-extension SeedResult {
-  /// Returns the labels of what still blocked the recovery at the end of the run, for the outages
-  /// that match `filter` and whose parts the metric `parts` has.
-  package func remainingBlockers(of parts: Metric, _ filter: Labels) -> [Labels] {
-    records(of: .stillBlockedBy).map(\.labels).filter { $0.matches(filter.with(outage: parts)) }
   }
 }
 

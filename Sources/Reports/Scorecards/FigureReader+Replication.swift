@@ -31,8 +31,7 @@ extension FigureReader {
       card[.emptyLookups] = longest(.resolveMissed) ?? computed(.resolveMissed) { _ in 0 }
     }
     guard region == nil else { return }
-    // Results before 0.8 do not say whether the source still has a change that was not copied.
-    card[.lostWrites] = total(.lostWrites) ?? total(.changesDestroyed) ?? total(.changesLost)
+    card[.lostWrites] = total(.lostWrites) ?? total(outcome.source(of: .changesDestroyed))
     if total(.changesDestroyed) != nil {
       let none = computed(.changesNotCopied) { _ in 0 }
       card[.changesNotCopied] = longest(.changesNotCopied, by: .to) ?? none

@@ -176,25 +176,6 @@ extension FigureReader {
 }
 
 extension SeedResult {
-  /// Whether the traffic and the staleness before the first fault are recorded apart. They are not
-  /// in a run without faults, nor in results before 0.6.
-  private var separatesNormalOperation: Bool {
-    !disturbances.isEmpty && !records(of: .zoneBytes, byPhase: true).isEmpty
-  }
-
-  /// Returns the records of the traffic or the staleness in normal operation.
-  package func normalRecords(of metric: Metric) -> [MetricRecord] {
-    records(of: metric, byPhase: separatesNormalOperation).filter {
-      $0.window == nil && $0.phase ?? .normal == .normal
-    }
-  }
-
-  /// Returns the nanoseconds that `normalRecords` cover.
-  func normalTime(in outcome: Outcome) -> Int128 {
-    let end = separatesNormalOperation ? disturbances[0].from : endTime
-    return max(0, Int128(end) - Int128(measuredFrom ?? outcome.warmup))
-  }
-
   /// The number of stopped pods of all clusters over time; nil if no pod stopped.
   package var stoppedPods: SeriesRecord? { summedSeries(of: .podsStopped) }
 

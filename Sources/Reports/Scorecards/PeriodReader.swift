@@ -163,9 +163,7 @@ struct PeriodReader {
   }
 
   private func records(of run: SeedResult, in period: RunPhase) -> [MetricRecord] {
-    // Results before 0.7 have the delay of watches only for the whole run.
-    let isUndivided = quantity == .watch && run.records(of: metric, byPhase: true).isEmpty
-    let phase = isUndivided && period == .normal ? nil : period
+    let phase = run.recordedPhase(period, of: metric)
     let own = reader.region.map { filter.adding(quantity.regionLabel, $0) } ?? filter
     let all = run.records(metric, filter: own, window: nil, phase: phase)
     return period == .normal ? all : all.filter { !$0.labels.joins(anyOf: downRegions) }

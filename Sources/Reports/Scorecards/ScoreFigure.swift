@@ -13,7 +13,7 @@ package struct ScoreFigure: Equatable, Sendable {
   package var filter: Labels = .none
   package var phase: RunPhase?
   /// The period in or after which it was measured, or that which has most of a total; nil for
-  /// none, and in results before 0.8.
+  /// none, and if the runs have no periods.
   package var period: FaultPeriod?
   /// The outages that make up a downtime in the worst run.
   package internal(set) var outages: [ExpectRule.Window] = []
@@ -102,7 +102,7 @@ struct FigureReader {
   let region: String?
 
   /// Returns a scalar, or the maximum of a distribution, in the worst seed and the worst region.
-  /// In a result from before 0.7, what is in flight at the end is an outage only beyond `usualAge`.
+  /// `usualAge` is the age up to which work is merely in flight.
   func longest(
     _ metric: Metric, _ filter: Labels = .none, by label: LabelName = .region, usualAge: Int64 = 0
   ) -> ScoreFigure? {
@@ -137,16 +137,7 @@ struct FigureReader {
         })
     else { return nil }
     figure.statistic = isScalar ? .value : .max
-    let mark = Labels(filter.pairs.filter { ![.kind, .service].contains($0.name) })
-      .with(kind: metric.rawValue)
-    figure.markUnrecovered { run in
-      if let isStalled = outcome.runs[run].hasStalledChanges(metric, filter) { return isStalled }
-      return outcome.runs[run].records(of: .unrecovered).contains {
-        // Results before 0.5 do not name the service.
-        $0.labels.matches(mark) && $0.value.scalar ?? 0 > usualAge
-          && $0.labels[.service] ?? filter[.service] == filter[.service] ?? $0.labels[.service]
-      }
-    }
+    figure.markUnrecovered { outcome.runs[$0].isUnrecovered(metric, filter, usualAge: usualAge) }
     return figure
   }
 

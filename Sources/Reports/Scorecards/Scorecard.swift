@@ -11,7 +11,7 @@ package struct Scorecard: Sendable {
   private var details: [String: [ScoreFigure]] = [:]
   /// The figure of each period, by the name of its row. Never iterated.
   private var byPeriod: [String: [ScoreFigure]] = [:]
-  /// The periods of the faults and steps; empty in results before 0.8.
+  /// The periods of the faults and steps; empty if the runs have none.
   package let periods: [FaultPeriod]
   /// The notable changes of latencies and stale reads in and after the fault.
   var changes: [PeriodChange] = []

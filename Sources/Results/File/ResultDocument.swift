@@ -81,6 +81,7 @@ struct ResultDocument {
       .custom(
         "expect", schema: expectations.schema, encode: { expectations.encode($0.judgement.items) },
         decode: { $1.outcome.rules = try expectations.decode($0).map(\.rule) }),
+      .decodingStep { _, document in document.outcome.upgradeRuns() },
     ]
   }
 

@@ -37,8 +37,8 @@ struct CallCauses {
     return found?.cause == rest.cause ? nil : found
   }
 
-  /// Returns the records of the legs of the calls of `load` in `period`. In results before 0.8,
-  /// only the legs count a fault that never ends as in force until the end.
+  /// Returns the records of the legs of the calls of `load` in `period`. If that period has none,
+  /// those of all phases stand for it.
   private func legs(of load: Labels, in period: RunPhase) -> [MetricRecord] {
     let clients = Labels(load.pairs.filter { $0.name != .cluster })
     guard period != .normal else {

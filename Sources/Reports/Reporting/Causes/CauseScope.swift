@@ -19,18 +19,11 @@ struct CauseScope {
 
   /// Returns the records of `metric` in the period, without those of links that lie elsewhere.
   func records(of metric: Metric, in run: SeedResult) -> [MetricRecord] {
-    recordsOfPeriod(of: metric, in: run).filter { record in
+    let all = phases.map { run.records(of: metric, in: $0) } ?? run.wholeRunRecords(metric)
+    return all.filter { record in
       let ends = [record.labels[.from], record.labels[.to]].compactMap(\.self)
       return regions.map { ends.allSatisfy($0.contains) } ?? true
     }
-  }
-
-  private func recordsOfPeriod(of metric: Metric, in run: SeedResult) -> [MetricRecord] {
-    guard let phases, !run.disturbances.isEmpty else { return run.wholeRunRecords(metric) }
-    let phased = run.records(of: metric, byPhase: true)
-    // Results before 0.7 have queues only for the whole run, which a fault dominates.
-    guard !phased.isEmpty else { return phases.contains(.fault) ? run.wholeRunRecords(metric) : [] }
-    return phased.filter { $0.phase.map(phases.contains) == true }
   }
 
   /// Returns whether `time` lies in the period.

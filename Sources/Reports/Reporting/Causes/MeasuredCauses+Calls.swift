@@ -5,7 +5,7 @@ import FedsimText
 
 // The breakdowns of the users' downtime and of their failed calls.
 extension MeasuredCauses {
-  /// Returns the parts of one outage of users; nil for results before 0.5, which only count calls.
+  /// Returns the parts of one outage of users; nil if none are recorded.
   package func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
     let region = card[.callDowntime]?.region == nil ? nil : figure.filter[.region]
     let place = region.map { " in \(outcome.withoutProvider($0))" } ?? ""
@@ -70,7 +70,7 @@ extension MeasuredCauses {
   }
 
   func failedCalls(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
-    // Results before 0.4 have no root causes.
+    // Without a root cause in this scope, the calls count by what they have met.
     let causes = counts(of: .callRootCauses, like: figure)
     let all = causes.isEmpty ? counts(of: .callFailures, like: figure) : causes
     return Breakdown(

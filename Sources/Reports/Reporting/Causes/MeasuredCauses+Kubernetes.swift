@@ -30,10 +30,9 @@ extension MeasuredCauses {
   /// own cluster, or those of a hub's failover. Returns nil if neither accounts for most of it.
   func missingPods(_ figure: ScoreFigure) -> Breakdown? {
     let (run, length) = (outcome.runs[figure.worstRun], figure.value ?? 0)
-    // Results before 0.4 have only the stages of a replacement.
     let metric: Metric =
       figure.filter[.service] != nil && outcome.hasData(.serviceOutageStage)
-      ? .serviceOutageStage : outcome.hasData(.podOutageStage) ? .podOutageStage : .replacementStage
+      ? .serviceOutageStage : outcome.source(of: .podOutageStage)
     let clusters = run.wholeRunRecords(metric).compactMap { $0.labels[.cluster] }.distinct
     let all =
       [figure.isUnrecovered ? nil : hubFailover(figure)]
@@ -48,7 +47,6 @@ extension MeasuredCauses {
 
   /// Returns the stages of a lost pod of `cluster`, in the order in which a pod passes them.
   private func stages(of metric: Metric, in cluster: String, _ figure: ScoreFigure) -> Breakdown? {
-    // Results before 0.5 do not say to which service the stages belong.
     let service = metric == .serviceOutageStage ? figure.filter[.service] ?? "" : ""
     let (run, place) = (outcome.runs[figure.worstRun], Labels(.cluster, cluster))
     let labels = service.isEmpty ? place : place.adding(.service, service)

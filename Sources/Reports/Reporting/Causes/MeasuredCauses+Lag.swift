@@ -5,7 +5,7 @@ import FedsimStatistics
 // The breakdown of a federation's replication lag.
 extension MeasuredCauses {
   /// Returns the waits of the slowest change for a longest lag or a p99, and else those of the
-  /// average change. Results before 0.9 have recorded none.
+  /// average change. Returns nil if none are recorded.
   func lag(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let waits = LagWaitReader(
       outcome: outcome, filter: figure.filter,

@@ -144,7 +144,7 @@ extension MeasuredCauses {
     let subject = "failed \(isKubernetes ? "kubectl " : "")requests\(place(of: figure))\(time)"
     guard !isKubernetes else {
       if row != .apiDowntime, figure.value ?? 0 < 10_000 { return nil }
-      // Results before 0.4 have no root causes.
+      // Without a root cause in this scope, the commands count by what they have met.
       let causes = counts(of: .apiRootCauses, like: figure)
       let all = causes.isEmpty ? counts(of: .apiFailed, like: figure) : causes
       return Breakdown(row, subject, unit: .count, all.map(failedCommands))

@@ -157,7 +157,6 @@ struct MeasuredEvents {
 
   /// Sentences on the number of replicas that each overloaded service needs.
   private var neededReplicas: [String] {
-    let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
     var found: [String] = []
     for service in outcome.labelValues(.service, of: .neededReplicas) {
       let (own, key) = (Labels(.service, service), Setting.maxReplicas.path(of: service))
@@ -165,7 +164,7 @@ struct MeasuredEvents {
       // A limit that the pods never reach in this run would hold them back next.
       if let limit = outcome.configuration.service(service).maxReplicas, limit < needed,
         outcome.clusters.count == 1, card.isUnended(.callDowntime),
-        worst(causes, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
+        worst(.callRootCauses, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
       {
         found.append(
           "The autoscaler's limit is too low as well: \(service) needs \(needed.grouped) "
@@ -173,7 +172,9 @@ struct MeasuredEvents {
         )
       }
       // More replicas do not help pods that wait for something else.
-      if worst(causes, own.with(kind: CallFailure.overload.rawValue)) * 10 > worst(.callsFailed) {
+      if worst(.callRootCauses, own.with(kind: CallFailure.overload.rawValue)) * 10
+        > worst(.callsFailed)
+      {
         found.append(
           "With \(needed.grouped) replicas, the busiest pods of \(service) would be at most "
             + "90% busy.")

@@ -67,8 +67,7 @@ extension Outcome {
     return found
   }
 
-  /// Returns the leases of `figure` by what has held up their renewal. Results before 0.8 have
-  /// recorded none.
+  /// Returns the leases of `figure` by what has held up their renewal.
   func lostLeases(_ figure: ScoreFigure) -> Breakdown? {
     let run = runs[figure.worstRun]
     let parts = run.wholeRunRecords(.leasesLostBy).flatMap { record -> [Breakdown.Part] in

@@ -76,7 +76,7 @@ extension StoryChart {
   }
 
   /// Returns the time in which some cluster can deploy; nil if the run has not recorded when that
-  /// is, as in a result from before 0.7.
+  /// is.
   static func deployments(in run: SeedResult) -> SeriesRecord? {
     let outages = run.downtimes.filter { $0.metric == .deployBlocked }.flatMap(\.periods)
     guard !outages.isEmpty || run.number(.deployBlocked) == 0 else { return nil }

@@ -94,7 +94,7 @@ extension ObjectRun {
     }
   }
 
-  /// Returns the end of a sentence that says why `read` is stale; empty for results before 0.8.
+  /// Returns the end of a sentence that says why `read` is stale; empty if no cause is recorded.
   private func cause(of read: Request, on object: String) -> String {
     guard let name = read.cause else { return "" }
     let cause = outcome.causeOfWrongAnswer(name, service: object)

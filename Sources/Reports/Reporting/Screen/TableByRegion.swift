@@ -21,7 +21,7 @@ struct TableByRegion {
   struct Block {
     var heading: String
     let phase: RunPhase
-    /// The period of a later block; nil for the first block, and in a result from before 0.8.
+    /// The period of a later block; nil for the first block, and if the runs have no periods.
     let period: FaultPeriod?
     var rows: [Row]
   }

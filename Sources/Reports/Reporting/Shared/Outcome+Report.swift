@@ -63,16 +63,6 @@ extension Outcome {
       .max { names[$0].count < names[$1].count }
   }
 
-  /// Returns whether the time that `metric` measures had not ended with some run.
-  func isOngoing(_ metric: Metric, _ filter: Labels = .none) -> Bool {
-    guard runs.allSatisfy(\.cutShort.isEmpty) else {
-      return runs.contains { !$0.unfinished(metric, filter).isEmpty }
-    }
-    // Results before 0.7 mark only outages.
-    let outage = metric == .convergence ? .syncLag : metric
-    return hasData(.unrecovered, filter: filter.with(kind: outage.rawValue))
-  }
-
   /// Returns the service whose calls `figure` measures; nil if it does not tell services apart.
   func service(of figure: ScoreFigure) -> String? {
     figure.filter[.load].flatMap { configuration.load($0).service }
@@ -81,11 +71,6 @@ extension Outcome {
   /// Returns the sum of a scalar metric over all runs.
   func total(_ metric: Metric, filter: Labels = .none, phase: RunPhase? = nil) -> Int64 {
     value(metric, .value, filter: filter, phase: phase).present.reduce(0, +)
-  }
-
-  /// Returns the records of `metric` in all runs, except those that cover only a time window.
-  func wholeRunRecords(_ metric: Metric) -> [MetricRecord] {
-    runs.flatMap { $0.wholeRunRecords(metric) }
   }
 
   /// Returns the time in `run` at which the warm-up ended, in nanoseconds.
@@ -192,11 +177,6 @@ extension SeedResult {
       lowest.values = zip(lowest.values, other.values).map { [$0, $1].compactMap(\.self).min() }
     }
     return lowest
-  }
-
-  /// Returns the records of `metric`, except those that cover only a time window.
-  func wholeRunRecords(_ metric: Metric) -> [MetricRecord] {
-    records.filter { $0.metric == metric && $0.window == nil }
   }
 }
 

@@ -13,7 +13,7 @@ struct WhySplit {
   /// Members that completed the quorum, most often first, with the share in parts per million.
   var deciders: [Attribution.Decider]
   var floor: Attribution.Floor
-  /// The same latency by its waits; empty in results before 0.9.
+  /// The same latency by its waits; empty if none are recorded.
   var waits: [Attribution.Wait] = []
   /// Whether the leader of the floor is only the one of most operations.
   var leaderChanged = false
