@@ -12,7 +12,7 @@ extension Outcome {
     guard let most = wholeRunRecords(.leaderChanges).max(by: { $0.scalar < $1.scalar }),
       most.scalar > 1
     else { return nil }
-    let owner = clusters.count == 1 ? "etcd" : noun(ofCluster: most.labels[.cluster] ?? "")
+    let owner = clusters.count == 1 ? "etcd" : role(ofCluster: most.labels[.cluster] ?? "").noun
     let limit = runs.count > 1 ? "up to " : ""
     let times = most.scalar == 2 ? "twice" : "\(most.scalar.grouped) times"
     return "the leader of \(owner) changes \(limit)\(times)"
@@ -25,7 +25,7 @@ extension Outcome {
     guard let first = names.first else { return nil }
     let listed =
       names.count == 1
-      ? noun(ofCluster: first) : "the clusters \(names.map(withoutProvider).listed)"
+      ? role(ofCluster: first).noun : "the clusters \(names.map(withoutProvider).listed)"
     let place = names.count > 3 ? "\(names.count) clusters" : listed
     return "the hub evicts objects from \(place), and their absence there does not count as lag"
   }
@@ -54,8 +54,7 @@ extension Outcome {
 
   private func reason(for flow: CallFlow) -> String? {
     func balancing(by setting: Setting) -> String {
-      let words = "load balancing over all endpoints"
-      return Reason(RootCause(.setting(setting), words, setting, of: flow.service), in: self)
+      return Reason(RootCause(.setting(setting), key: setting, of: flow.service), in: self)
         .detailed
     }
     return switch flow.reason {

@@ -75,43 +75,27 @@ extension QueueKind {
   func cause(between ends: [String] = [], isBothWays: Bool = false, in outcome: Outcome)
     -> RootCause
   {
-    var location = ends.first.map { " in \($0)" } ?? ""
-    if ends.count == 2 {
-      location = isBothWays ? " between \(ends.listed)" : " from \(ends[0]) to \(ends[1])"
+    let place = WaitPlace(ends: ends, isBothWays: isBothWays)
+    func named(_ detail: CauseDetail? = nil, key: Setting? = nil) -> RootCause {
+      RootCause(.queue(self), detail ?? .queue(self, place), key: key, naming: ends)
     }
-    func named(_ text: String, _ setting: Setting?) -> RootCause {
-      RootCause(.queue(self), text, setting, naming: ends)
-    }
-    let links = ends.isEmpty ? "the links" : "the link\(location)"
+    let configuration = outcome.configuration
     return switch self {
-    case .linkDelay where ends.count == 2:
-      RootCause(
-        .blocker(.linkDelay), "the delay that the fault adds to the link between \(ends.listed)",
-        .faultRTT)
-    case .linkDelay: .slowLink
-    case .processor:
-      named(
-        "the busy CPU of the etcd members\(location)", outcome.areRequestsCostly ? .requestCPU : nil
-      )
+    case .linkDelay: RootCause(.blocker(.linkDelay), .queue(self, place), key: .faultRTT)
+    case .processor: named(key: outcome.areRequestsCostly ? .requestCPU : nil)
     case .largeValues where outcome.total(.watchEvents) > outcome.total(.operationsSucceeded):
-      named("the CPU time to send each event to every watcher\(location)", nil)
-    case .largeValues where outcome.configuration.has(.keyWalk):
-      named("the CPU time for the keys that a range counts and returns\(location)", nil)
-    case .largeValues: named("the CPU time for large values\(location)", .valueSize)
-    case .apply
-    where !outcome.configuration.has(.applyTime)
-      && outcome.configuration.has(.keyWrite):
-      named("the apply loop\(location), which a change of many keys blocks", nil)
-    case .apply: named("the apply loop of the etcd members\(location)", .applyTime)
-    case .diskThroughput: named("disk throughput\(location)", .diskThroughput)
-    case .slowDisk: named("the slowed-down disk\(location)", .faultDiskDelay)
-    case .bandwidth: named("the bandwidth of the link\(location)", .bandwidth)
-    case .window: named("the TCP window of \(links)", .window)
-    case .slowStart: named("TCP's slow start on \(links)", nil)
-    case .packetLoss:
-      named(
-        "packet loss on \(links)",
-        outcome.configuration.has(.faultLoss) ? .faultLoss : .loss)
+      named(.watchEvents(place))
+    case .largeValues where configuration.has(.keyWalk): named(.rangeKeys(place))
+    case .largeValues: named(key: .valueSize)
+    case .apply where !configuration.has(.applyTime) && configuration.has(.keyWrite):
+      named(.manyKeys(place))
+    case .apply: named(key: .applyTime)
+    case .diskThroughput: named(key: .diskThroughput)
+    case .slowDisk: named(key: .faultDiskDelay)
+    case .bandwidth: named(key: .bandwidth)
+    case .window: named(key: .window)
+    case .slowStart: named()
+    case .packetLoss: named(key: configuration.has(.faultLoss) ? .faultLoss : .loss)
     }
   }
 }

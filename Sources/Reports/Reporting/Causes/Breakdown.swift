@@ -8,8 +8,18 @@ import FedsimText
 /// A measured quantity, divided into parts that add up to it. It is the evidence for a cause.
 package struct Breakdown {
   package struct Part {
-    /// The label in tables and charts.
-    var title: String
+    /// What the part is called in tables and charts.
+    enum Label: Equatable {
+      /// The whole phrase for a cause, or the short name of the part's own.
+      case phrase(RootCause)
+      case shortName
+      case component(LatencyFactor)
+      /// The error or the failure as the simulator has recorded it.
+      case recorded(String)
+      case delaysOnTheWay, rareDelays
+    }
+
+    var label: Label
     package var cause: RootCause
     package var amount: Int64
     /// The share of `amount` that another wait would take over if this cause were removed.
@@ -29,14 +39,12 @@ package struct Breakdown {
     var gain: Int64 { amount &- overlap }
     var growth: Int64 { max(0, amount &- before) }
 
-    init(_ title: String, _ cause: RootCause, _ amount: Int64) {
-      (self.title, self.cause, self.amount) = (title, cause, amount)
+    init(_ label: Label, _ cause: RootCause, _ amount: Int64) {
+      (self.label, self.cause, self.amount) = (label, cause, amount)
       component = cause.identity
     }
 
-    init(_ title: String, _ kind: CauseKind, _ text: String, _ setting: Setting?, _ amount: Int64) {
-      self.init(title, RootCause(kind, text, setting), amount)
-    }
+    init(_ cause: RootCause, _ amount: Int64) { self.init(.phrase(cause), cause, amount) }
   }
 
   private static let maxNamedWaits: Int = 3
@@ -46,8 +54,7 @@ package struct Breakdown {
   /// The figure of that row, and its period.
   var figure: ScoreFigure?
   var period: FaultPeriod?
-  /// A clause that the total time completes, or else the noun for what is counted.
-  let subject: String
+  let subject: Subject
   let unit: ScoreRow.Unit
   package var parts: [Part]
   /// The index of the part to name.
@@ -67,7 +74,7 @@ package struct Breakdown {
 
   /// Fails if no part has a positive amount.
   init?(
-    _ row: ScoreRow, _ subject: String, unit: ScoreRow.Unit = .nanoseconds,
+    _ row: ScoreRow, _ subject: Subject, unit: ScoreRow.Unit = .nanoseconds,
     isRecovery: Bool = false,
     _ all: [Part]
   ) {
@@ -79,7 +86,7 @@ package struct Breakdown {
       if part.amount > merged[known].amount { merged[known].period = part.period }
       merged[known].amount &+= part.amount
       merged[known].overlap &+= part.overlap
-      if merged[known].title != part.title { merged[known].title = part.cause.text }
+      merged[known].label = merged[known].label == part.label ? part.label : .phrase(part.cause)
     }
     guard let main = parts.indices.max(by: { parts[$0].amount < parts[$1].amount }) else {
       return nil
@@ -101,7 +108,7 @@ package struct Breakdown {
     var rest = length
     let early = parts.map { part in
       defer { rest -= min(rest, part.amount) }
-      return Part(part.title, part.cause, min(rest, part.amount))
+      return Part(part.label, part.cause, min(rest, part.amount))
     }
     return Breakdown(row, subject, isRecovery: isRecovery, early)
   }
@@ -158,12 +165,7 @@ package struct Breakdown {
       seen.insert($0.identity).inserted
     }
     guard causes.count > 1 else { return own.withoutSetting }
-    let texts = causes.map { $0.brief ?? $0.text }
-    let text =
-      texts.count == 2
-      ? "two things at once: \(texts[0]), and \(texts[1])"
-      : "three things at once: \(texts[0]); \(texts[1]); and \(texts[2])"
-    return RootCause(.overlap(causes.map(\.identity)), text, nil)
+    return RootCause(.overlap(causes.map(\.identity)), .overlap(causes))
   }
 
   /// The share of the total that is due to `cause` alone.
@@ -172,52 +174,9 @@ package struct Breakdown {
   /// Whether `cause` is named because it ends after other waits that overlap with it.
   var hasLead: Bool { rivals.isEmpty && parts.contains { $0.overlap > (total &- gain) / 4 } }
 
-  /// Returns the sentence that names the main part.
-  func sentence(in outcome: Outcome) -> String {
-    let part = Part("", cause, parts.count == 1 ? total : gain)
-    let scale = PlainNumber.commonScale(for: [total])
-    let cause = part.cause.textWithSetting(in: outcome, scale: unit == .nanoseconds ? scale : nil)
-    let isWhole = part.amount >= total - total / 50
-    guard unit == .nanoseconds else {
-      let share =
-        isWhole
-        ? (part.amount == total ? "All" : "Almost all")
-        : PlainNumber.share(partsPerMillion(part.amount, of: total))
-      return "\(share) of the \(subject) \(unit == .count ? "are" : "is") due to \(cause)."
-        .capitalizedFirst
-    }
-    let (whole, own) = (
-      PlainNumber.duration(total, in: scale), PlainNumber.duration(part.amount, in: scale)
-    )
-    guard !isStillBlocked || isWhole else {
-      return "\(subject.capitalizedFirst) \(whole), and what still blocks the recovery is \(cause)."
-    }
-    let share = whole == own ? "all of which" : isWhole ? "almost all of which" : "of which \(own)"
-    return "\(subject.capitalizedFirst) \(whole), \(share) is due to \(cause)."
-  }
-
-  /// The title of a table or chart of the parts, without its unit.
-  var title: String {
-    unit == .nanoseconds
-      ? "\(subject.capitalizedFirst) \(Quantity.duration.plainText(total))"
-      : "Causes of the \(subject)"
-  }
-
   var hasSeveralParts: Bool { parts.count { $0.amount >= total / 50 } > 1 }
-
-  /// The title of a time, followed by the parts that take at least a fiftieth of it.
-  var summary: String {
-    let notable = parts.filter { $0.amount >= total / 50 }
-    let list = notable.map { "\($0.title) \(Quantity.duration.plainText($0.amount))" }
-    return "\(title): \(list.joined(separator: ", "))."
-  }
 }
 
 extension [Breakdown.Part] {
   var sum: Int64 { reduce(0) { $0 &+ $1.amount } }
-}
-
-extension ScoreFigure {
-  /// The words before the value of an outage that has not ended; empty for any other figure.
-  var atLeast: String { isUnrecovered ? " at least" : "" }
 }

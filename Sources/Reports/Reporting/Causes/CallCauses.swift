@@ -24,13 +24,13 @@ struct CallCauses {
     var all = period == .normal ? usual : parts(of: load, in: period, since: usual)
     guard all.contains(where: { $0.amount > 0 }) else { return nil }
     let time = all.reduce(mean) { $0 &- $1.amount }
-    let rest = Breakdown.Part("lookups and retries", .lookups, "lookups and retries", nil, time)
+    let rest = Breakdown.Part(RootCause(.lookups), time)
     all.append(rest)
     let isOneOfSeveral = figure.filter[.load] != nil || means.count { $0 > 0 } > 1
-    let called = isOneOfSeveral ? " of the load \(load[.load] ?? "")" : ""
-    let place = figure.region.map { " in \(outcome.withoutProvider($0))" } ?? ""
-    let opening = outcome.isDisturbed ? "\(PeriodWords(outcome)[period]), " : ""
-    var found = Breakdown(row, "\(opening)the average call\(called)\(place) takes", all)
+    let subject = Breakdown.Subject(
+      .call(load: isOneOfSeveral ? load[.load] ?? "" : nil), region: figure.region,
+      occasion: outcome.occasion(period))
+    var found = Breakdown(row, subject, all)
     guard period != .normal else { return found }
     found?.compare(withUsual: usual)
     // Failed attempts count in the means of the legs, so that a larger rest proves nothing.
@@ -68,7 +68,7 @@ struct CallCauses {
       part.amount = explained
       return part
     }
-    return parts + [.init("delays on the way", causeOfDelay(delay), delay)]
+    return parts + [.init(.delaysOnTheWay, causeOfDelay(delay), delay)]
   }
 
   /// Whether a fault slows down messages.
@@ -94,17 +94,11 @@ struct CallCauses {
 
   private func part(_ leg: Labels, _ time: Int64) -> Breakdown.Part {
     let name = leg[.service] ?? ""
-    let target =
-      outcome.configuration.service(name).replication == nil ? name : "the primary of \(name)"
+    let isToPrimary = outcome.configuration.service(name).replication != nil
     let region = outcome.withoutProvider(leg[.to] ?? "")
     let kind = leg[.kind].flatMap(CallLeg.init) ?? .entry
-    let (title, text) =
-      switch kind {
-      case .hop: ("trip to \(name) in \(region)", "the round trip to \(target) in \(region)")
-      case .commit: ("commit in \(name)", "the wait of \(target) for its replicas")
-      case .entry: ("trip to the cluster", "the round trip from the users to the cluster")
-      }
+    let detail = CauseDetail.leg(kind, region: region, isToPrimary: isToPrimary)
     let names = kind == .hop ? [name, region] : kind == .commit ? [name] : []
-    return Breakdown.Part(title, RootCause(.leg(kind), text, nil, naming: names), time)
+    return Breakdown.Part(.shortName, RootCause(.leg(kind), detail, of: name, naming: names), time)
   }
 }

@@ -2,11 +2,11 @@ import FedsimResults
 
 /// What a cause is, whatever words describe it. Where several classifiers can find the same thing,
 /// such as a lost quorum, they all use its `Blocker`.
-enum CauseKind: Hashable {
-  enum RolloutStage: Hashable { case fetch, waves, delivery, pods, status }
+enum CauseKind: Hashable, Sendable {
+  enum RolloutStage: Hashable, Sendable { case fetch, waves, delivery, pods, status }
 
   /// The stages of a pod's replacement that are no `Blocker`. The raw values are their labels.
-  enum PodStage: String, Hashable {
+  enum PodStage: String, Hashable, Sendable {
     case takeover, taintQueue, restart, evictionQueue, nodeDeletion, outOfService, startup
   }
 

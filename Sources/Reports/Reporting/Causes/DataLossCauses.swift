@@ -22,9 +22,9 @@ struct DataLossCauses {
       record -> Breakdown.Part? in
       guard let kind = record.labels[.kind].flatMap(WriteLoss.init) else { return nil }
       let cause = cause(kind, in: record.labels[.service] ?? "")
-      return Breakdown.Part(cause.text, cause, record.scalar)
+      return Breakdown.Part(cause, record.scalar)
     }
-    return Breakdown(.dataLoss, "lost writes", unit: .count, parts)
+    return Breakdown(.dataLoss, .init(.lostWrites), unit: .count, parts)
   }
 
   private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
@@ -32,52 +32,28 @@ struct DataLossCauses {
     if outcome.configuration.service(service).isSynchronous {
       return causeDespiteStandby(kind, in: service)
     }
-    let text =
-      switch kind {
-      case .lag:
-        "the asynchronous replication of \(service), whose last writes were still on their way"
-      case .partition:
-        "the primary of \(service) taking writes while it was cut off from the replica that "
-          + "replaced it"
-      case .replicaDown, .standbyGivenUp:
-        "the promotion of a replica of \(service) that had been down"
-      case .twoPrimaries:
-        "the old primary of \(service) taking writes after another had been promoted"
-      }
-    return RootCause(
-      .writeLoss(kind), text, kind == .lag && hasLag ? .replicationLag : .synchronous, of: service,
-      naming: [service])
+    let key: Setting = kind == .lag && hasLag ? .replicationLag : .synchronous
+    return RootCause(.writeLoss(kind), key: key, of: service, naming: [service])
   }
 
   /// Returns why a synchronous database has lost writes.
   private func causeDespiteStandby(_ kind: WriteLoss, in service: String) -> RootCause {
     if outcome.configuration.service(service).acceptsAnyStandby, kind != .standbyGivenUp {
       return RootCause(
-        .setting(.synchronousStandby),
-        "writes of \(service) that only a standby near the primary had confirmed",
-        .synchronousStandby, of: service, naming: [service])
+        .setting(.synchronousStandby), key: .synchronousStandby, of: service, naming: [service])
     }
     guard kind == .standbyGivenUp || kind == .twoPrimaries else {
-      return RootCause(
-        .writeLoss(.lag),
-        "the promotion of a standby of \(service) that lacked writes which another had confirmed",
-        nil, naming: [service])
+      return RootCause(.writeLoss(.lag), .laggingStandby, of: service, naming: [service])
     }
-    let text =
-      outcome.configuration.service(service).replication == .lock
-      ? "Patroni giving up the synchronous standby of \(service)"
-      : "a primary of \(service) taking writes while it had no standby"
-    return RootCause(.writeLoss(.standbyGivenUp), text, nil, naming: [service])
+    let isPatroni = outcome.configuration.service(service).replication == .lock
+    return RootCause(
+      .writeLoss(.standbyGivenUp), .noStandby(isPatroni: isPatroni), of: service, naming: [service])
   }
 
-  /// The sentence on the condition of an automatic failover to another region, if there was one.
-  var sentences: [String] {
+  /// The condition of an automatic failover to another region, if there was one.
+  var remarks: [Remark] {
     let operated = services(with: .promotions, Labels(.kind, Promotion.acrossRegions.rawValue))
       .filter { outcome.configuration.service($0).replication == .primary }
-    guard !operated.isEmpty else { return [] }
-    return [
-      "The failover of \(operated.listed) to another region assumes that the database's operator "
-        + "has a standby there."
-    ]
+    return operated.isEmpty ? [] : [.assumedStandby(services: operated)]
   }
 }

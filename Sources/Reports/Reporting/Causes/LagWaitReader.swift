@@ -70,7 +70,7 @@ struct LagWaitReader {
     return waits.sorted { $0.kind.order < $1.kind.order }.map { kind, record in
       let time = record.scalar / count
       let cause = cause(of: kind, record.labels).lasting(time, in: outcome)
-      return Breakdown.Part(cause.text, cause, time)
+      return Breakdown.Part(cause, time)
     }
   }
 
@@ -82,29 +82,20 @@ struct LagWaitReader {
       let isDirect = ends.count == 2 && (center.isEmpty || ends.contains(center))
       return kind.cause(between: isDirect ? ends.map(outcome.withoutProvider) : [], in: outcome)
     }
-    let cluster = outcome.noun(ofCluster: name)
+    let role = outcome.role(ofCluster: name)
     // The loss of a quorum and that of the controllers share a `CauseKind`, but are two causes.
-    func own(_ general: CauseKind, _ text: String) -> RootCause {
-      RootCause(general, text, nil, naming: [name, kind.name])
+    func own(_ general: CauseKind, _ detail: CauseDetail) -> RootCause {
+      RootCause(general, detail, naming: [name, kind.name])
     }
     return switch kind {
-    case .stage(.noQuorum): own(.lag(.outage), "the outage of \(cluster)")
-    case .stage(.election): own(.stage(.election), "the election of an etcd leader in \(cluster)")
-    case .queue(.slowDisk):
-      RootCause(RootCause.slowDisk.kind, "the slowed-down disk of \(cluster)", .faultDiskDelay)
-    default: own(.lag(.outage), "the controllers of \(cluster) being down")
+    case .stage(.noQuorum): own(.lag(.outage), .clusterDown(role))
+    case .stage(.election): own(.stage(.election), .clusterElection(role))
+    case .queue(.slowDisk): RootCause(.blocker(.slowDisk), .clusterDisk(role), key: .faultDiskDelay)
+    default: own(.lag(.outage), .controllersDown(role))
     }
   }
 }
 
 extension [MetricRecord] {
   fileprivate var sum: Int64 { reduce(0) { $0 &+ $1.scalar } }
-}
-
-extension Outcome {
-  /// Returns "the hub", or the words for another cluster.
-  func noun(ofCluster name: String) -> String {
-    guard configuration.hub == name else { return "the cluster \(withoutProvider(name))" }
-    return system?.failover == .noHub ? "the broker or primary" : "the hub"
-  }
 }

@@ -30,31 +30,23 @@ struct LatencyCauses {
 
   /// Returns the waits of the requests from the figure's region.
   func breakdown(_ operation: Attribution.Operation) -> Breakdown? {
-    let target = figure.filter[.cluster].map { " to the cluster \($0)" } ?? ""
-    let origin =
-      (figure.region.map { " from \(outcome.withoutProvider($0))" } ?? "")
-      + (isKubernetes ? "" : target)
-    let period = outcome.isDisturbed ? "\(PeriodWords(outcome)[phase]), " : ""
     let (local, remote) = (split(operation, phase), nearestAPIServer(operation))
     guard let own = local ?? remote?.split else { return nil }
-    let (layer, omission) = scope(hasTripToAPIServer: local == nil)
-    let noun =
-      layer + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
     let isAverage = statistic == .mean || statistic == .p50 && own.waits.isEmpty
     // Each seed records the waits of its own median request, whereas a figure pools the seeds.
-    let seeds = !isAverage && outcome.runs.count > 1 ? ", averaged over the seeds," : ""
-    let subject =
+    let sample: Breakdown.Subject.Sample =
       statistic == .p99
-      ? "\(period)the slowest 1% of \(noun)s\(origin)\(omission) take"
-      : "\(period)the \(isAverage ? "average" : "median") \(noun)\(origin)\(omission)\(seeds) takes"
+      ? .slowest : isAverage ? .average : .median(isOfSeveralSeeds: outcome.runs.count > 1)
+    let kind = Breakdown.Subject.Kind.requests(
+      operation, sample, layer(hasTripToAPIServer: local == nil),
+      cluster: isKubernetes ? nil : figure.filter[.cluster])
+    let subject = Breakdown.Subject(kind, region: figure.region, occasion: outcome.occasion(phase))
     var all = parts(of: own)
     if local == nil, let remote {
-      let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"
-      all.insert(
-        .init(
-          "trip to API server", .apiServerTrip, cause, phase == .normal ? .members : nil,
-          remote.trip),
-        at: 0)
+      let cause = RootCause(
+        .apiServerTrip, .apiServerTrip(region: own.shortRegion),
+        key: phase == .normal ? .members : nil)
+      all.insert(.init(.shortName, cause, remote.trip), at: 0)
     }
     guard var found = Breakdown(row, subject, all) else { return nil }
     // The requests to etcd do not explain a call that spends most of its time elsewhere.
@@ -71,19 +63,19 @@ struct LatencyCauses {
     return found
   }
 
-  /// Returns the words before and after the name of a request that say what its waits cover. With
-  /// Kubernetes, they cover an API server's request to etcd, and any trip to that server.
-  func scope(hasTripToAPIServer: Bool) -> (layer: String, omission: String) {
-    guard isKubernetes else { return ("", "") }
-    return hasTripToAPIServer ? ("API ", " (without the API server's own time)") : ("etcd ", "")
+  /// Returns what the waits of a request cover. With Kubernetes, they cover an API server's request
+  /// to etcd, and any trip to that server.
+  func layer(hasTripToAPIServer: Bool) -> RequestLayer {
+    guard isKubernetes else { return .client }
+    return hasTripToAPIServer ? .apiWithoutServer : .etcd
   }
 
   /// The mean latency of serializable reads; nil if none is a range or leaves its region.
   var serializableReads: Breakdown? {
-    let period = outcome.isDisturbed ? "\(PeriodWords(outcome)[phase]), " : ""
-    let origin = figure.region.map { " from \(outcome.withoutProvider($0))" } ?? ""
+    let subject = Breakdown.Subject(
+      .serializableRead, region: figure.region, occasion: outcome.occasion(phase))
     let parts = partsOfSerializableReads(in: phase)
-    var found = Breakdown(row, "\(period)the average serializable read\(origin) takes", parts)
+    var found = Breakdown(row, subject, parts)
     if phase != .normal { found?.compare(withUsual: partsOfSerializableReads(in: .normal)) }
     return parts.dropLast().contains { $0.amount > 0 } ? found : nil
   }
@@ -97,10 +89,10 @@ struct LatencyCauses {
     }
     let range = min(reads.mean, mean(.rangeTime, clients.adding(.operation, "serializableRead")))
     let trip = min(reads.mean - range, mean(.remoteReadTrip, clients))
-    let remote = "the round trip to a member in another region"
+    let remote = RootCause(.latency(.clientTrip), .remoteMemberTrip)
     return [
-      .init("range", .range, range), .init("trip", .latency(.clientTrip), remote, nil, trip),
-      .init("other", .unexplained, reads.mean - range - trip),
+      .init(.shortName, .range, range), .init(.shortName, remote, trip),
+      .init(.shortName, .unexplained, reads.mean - range - trip),
     ]
   }
 
@@ -152,9 +144,9 @@ struct LatencyCauses {
     let waits = (split.waits.isEmpty ? olderWaits(of: split) : split.waits)
       .filter { $0[keyPath: time] > 0 }
     let usual = LatencyFactor.allCases.map { factor in
-      let own = waits.filter { factor.entry.parts.map(\.name).contains($0.kind) }
+      let own = waits.filter { factor.parts.map(\.name).contains($0.kind) }
       let amount = own.reduce(0) { $0 &+ $1[keyPath: time] }
-      var part = Breakdown.Part(factor.entry.name, cause(of: factor, amount, split), amount)
+      var part = Breakdown.Part(.component(factor), cause(of: factor, amount, split), amount)
       part.component = .init(kind: .latency(factor), names: [])
       return part
     }
@@ -174,7 +166,7 @@ struct LatencyCauses {
     return LatencyFactor.allCases.map { factor in
       let time = factor.time(in: statistic == .p99 ? split.p99 : split.mean)
       let isExplained = time / 2 <= distances[factor] ?? .max
-      let kind: WaitKind = isExplained ? .part(factor.entry.parts[0]) : .unexplained
+      let kind: WaitKind = isExplained ? .part(factor.parts[0]) : .unexplained
       var wait = Attribution.Wait(kind: kind.name, regions: [])
       (wait.mean, wait.median, wait.p99) = (time, time, time)
       return wait
@@ -185,62 +177,56 @@ struct LatencyCauses {
     CauseScope(phase, cluster: split.cluster, region: split.region, in: outcome)
   }
 
-  /// Returns the words and the key for the `time` in which `factor` has taken its usual course.
+  /// Returns the cause of the `time` in which `factor` has taken its usual course.
   private func cause(of factor: LatencyFactor, _ time: Int64, _ split: WhySplit) -> RootCause {
     let configuration = outcome.configuration
     let leader = configuration.label(ofMember: split.floor.leader)
-    func named(_ text: String, _ setting: Setting? = nil) -> RootCause {
-      RootCause(.latency(factor), text, setting)
+    func named(_ detail: CauseDetail? = nil, key: Setting? = nil) -> RootCause {
+      RootCause(.latency(factor), detail, key: key)
     }
     let isNew = phase != .normal && split.leaderChanged
-    let disk: Setting? = phase == .normal ? .disk : nil
     switch factor {
     case .readBatch where !isKubernetes:
-      return named("the wait for the previous ReadIndex", .members)
+      return named(key: .members)
     case .replication, .readBatch:
       // Under packet loss, for example, a farther member often completes the quorum.
       let others = split.deciders.dropFirst().filter { $0.shareInPartsPerMillion >= 200_000 }
       let members = [split.deciders.first?.member ?? split.floor.decider] + others.map(\.member)
       let names = members.map(configuration.label(ofMember:))
-      let words =
-        "the round trip for a quorum, from the \(isNew ? "new " : "")leader to the member "
-      return RootCause(
-        .latency(.replication), words + names.joined(separator: " or "), .members, naming: names)
+      let detail = CauseDetail.quorumTrip(members: names, hasNewLeader: isNew)
+      return RootCause(.latency(.replication), detail, key: .members, naming: names)
     case .leaderTrip:
-      let title = isNew ? "new leader" : "etcd leader"
       let home = outcome.regions.firstIndex(of: split.region)
       let canMove = phase == .normal && outcome.regionIndex(ofMember: split.floor.leader) != home
       return RootCause(
-        .latency(factor), "the round trip to the \(title), \(leader)", canMove ? .leader : nil,
+        .latency(factor), .leaderTrip(leader: leader, isNew: isNew), key: canMove ? .leader : nil,
         naming: [leader])
     // Other clusters forward their writes to the hub, and lease holders connect to it.
     case .clientTrip where configuration.hub ?? split.cluster != split.cluster,
       .clientTrip where configuration.hub != nil && configuration.has(.leaseTTL):
-      return named("the round trip to the cluster that owns the objects", .hub)
-    case .clientTrip: return named("the round trip from the clients to their member", .members)
-    case .leaderDisk: return named("the WAL fsync on the leader", disk)
-    case .followerDisk: return named("the WAL fsync on the followers", disk)
-    case .memberDisk: return named("the WAL fsync on the member that takes the request", disk)
+      return named(.ownerTrip, key: .hub)
+    case .clientTrip: return named(key: .members)
+    case .leaderDisk, .followerDisk, .memberDisk: return named(key: phase == .normal ? .disk : nil)
     case .noLeader where row.measured?.quantity == .keepAlive:
-      return named("the wait for earlier renewals on the same stream")
+      return named(.earlierRenewals)
     case .noLeader:
-      return outcome.repeatedElections(in: scope(of: split)) ?? named("the wait for a leader")
-    case .clientWait: return named("failed attempts and retries")
+      return outcome.repeatedElections(in: scope(of: split)) ?? named()
+    case .clientWait: return named()
     case .serving where outcome.configuration.duration(of: .requestCPU) ?? 0 > time / 2:
-      return RootCause(.queue(.processor), "the CPU time of each request", .requestCPU)
-    case .serving: return named("the CPU time within the etcd members")
+      return RootCause(.queue(.processor), .costlyRequests, key: .requestCPU)
+    case .serving: return named()
     case .apply where configuration.has(.session):
-      return named("the wait for a version that the same clients have already seen", .session)
+      return named(.sessionVersion, key: .session)
     case .apply where configuration.has(.applyTime): return QueueKind.apply.cause(in: outcome)
     // In results before 0.7, this part includes the time of a range.
     case .apply where !Metric.writeLatencies.contains(where: { outcome.hasData($0) }):
       return .unexplained
-    case .apply: return named("the wait until the member has applied earlier writes")
+    case .apply: return named()
     case .fanOut where configuration.has(.watchProcessing):
-      return named("watchers that read events too slowly", .watchProcessing)
+      return named(.slowWatchers, key: .watchProcessing)
     case .fanOut where phase != .normal: return .unexplained
     case .fanOut:
-      return named("the member's CPU, which encodes each event for every watcher", .watchEvent)
+      return named(key: .watchEvent)
     }
   }
 }

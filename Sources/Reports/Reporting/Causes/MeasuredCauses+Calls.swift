@@ -8,10 +8,10 @@ extension MeasuredCauses {
   /// Returns the parts of one outage of users; nil if none are recorded.
   package func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
     let region = card[.callDowntime]?.region == nil ? nil : figure.filter[.region]
-    let place = region.map { " in \(outcome.withoutProvider($0))" } ?? ""
     let waits = waitsOfCalls(figure)
-    var found = Breakdown(
-      .callDowntime, "calls\(place) fail for\(figure.atLeast)", waits.map(\.part))
+    let subject = Breakdown.Subject(
+      .callDowntime, region: region, isLowerBound: figure.isUnrecovered)
+    var found = Breakdown(.callDowntime, subject, waits.map(\.part))
     let remaining = remainingBlockers(of: .callDowntimeBy, figure).map { labels in
       waits.first { $0.kind == labels[.kind] && $0.services.contains(labels[.service] ?? "") }?.part
         .cause
@@ -59,10 +59,11 @@ extension MeasuredCauses {
     let overlap = parts.reduce(0) { $0 &+ $1.overlap }
     guard parts.map(\.cause).distinct.count > 1, overlap > parts.sum / 2 else { return nil }
     let (kind, services) = (notable[0].kind, notable.flatMap(\.services).sorted())
-    let shown =
-      services.count > 5 ? services.prefix(4) + ["\(services.count - 4) other services"] : services
-    let labels = Labels(.service, "each of \(shown.listed)").with(kind: kind)
+    // The joined names are those of no service, so no setting of a single one applies.
+    let labels = Labels(.service, services.joined(separator: "|")).with(kind: kind)
     guard var part = failedCalls(labels, parts.sum) else { return nil }
+    part.cause.affected = services
+    if case .phrase = part.label { part.label = .phrase(part.cause) }
     part.cause.setting = parts[0].cause.setting
     part.cause.services = parts.flatMap(\.cause.services)
     part.staleService = parts[0].staleService
@@ -74,7 +75,7 @@ extension MeasuredCauses {
     let causes = counts(of: .callRootCauses, like: figure)
     let all = causes.isEmpty ? counts(of: .callFailures, like: figure) : causes
     return Breakdown(
-      row, "failed calls\(place(of: figure))", unit: .count, all.compactMap(failedCalls))
+      row, .init(.failedCalls, region: figure.region), unit: .count, all.compactMap(failedCalls))
   }
 
   /// Returns the part for the calls whose root cause `labels` name.
@@ -83,53 +84,36 @@ extension MeasuredCauses {
     guard let blocker = Blocker(rawValue: kind) else {
       return CallFailure(rawValue: kind).map { failure in
         let cause = cause(of: failure, at: service)
-        return Breakdown.Part(cause.text, cause, amount)
+        return Breakdown.Part(cause, amount)
       }
     }
     var part = blocker.part(amount, service: service, in: outcome)
     guard blocker.stopsAPI else { return part }
-    part.cause.brief = part.cause.text
     let holdsLock = outcome.configuration.service(service).replication == .lock
-    part.cause.words +=
-      holdsLock
-      ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
+    part.cause.effect = holdsLock ? .readOnly : .noRepair
     return part
   }
 
   private func cause(of failure: CallFailure, at service: String) -> RootCause {
-    func named(_ text: String, _ key: Setting) -> RootCause {
-      RootCause(.call(failure), text, key, of: service)
+    func named(_ key: Setting) -> RootCause { RootCause(.call(failure), key: key, of: service) }
+    func ofService(_ detail: CauseDetail? = nil, key: Setting? = nil) -> RootCause {
+      RootCause(.call(failure), detail, key: key, of: service, naming: [service])
     }
-    func ofService(_ text: String, _ key: Setting? = nil) -> RootCause {
-      RootCause(.call(failure), text, key, of: service, naming: [service])
-    }
-    let hasNodes = outcome.hasData(.readyCapacity)
+    let (hasNodes, settings) = (
+      outcome.hasData(.readyCapacity), outcome.configuration.service(service)
+    )
     return switch failure {
-    case .undetected:
-      named("the time that the global balancer needs to notice a failed site", .globalBalancer)
-    case .staleDNS: named("cached DNS answers that point to a failed site", .balancerTTL)
-    case .noBalancer:
-      named("the lack of a global balancer that would send users to another site", .globalBalancer)
-    case .noSite:
-      RootCause(.call(failure), "the lack of any running site that the users can reach", nil)
-    case .unreachable where !hasNodes:
-      .deadEndpoints
-    case .deadPod where !hasNodes:
-      ofService("a cluster in which \(service) has no endpoint left")
-    case .unreachable where outcome.configuration.service(service).replication != nil:
+    case .undetected, .noBalancer: named(.globalBalancer)
+    case .staleDNS: named(.balancerTTL)
+    case .noSite, .timeout: RootCause(.call(failure))
+    case .unreachable where !hasNodes: .deadEndpoints
+    case .deadPod where !hasNodes: ofService(.noEndpointLeft)
+    case .unreachable where settings.replication != nil:
       Blocker.primaryCutOff.part(0, service: service, in: outcome).cause
-    case .unreachable: named("routing to pods in a region that is cut off", .routing)
-    case .deadNode: named("dead nodes that the load balancer still uses", .nodeCheck)
-    case .deadPod: ofService("dead pods that the Service \(service) still lists")
-    case .noEndpoint: ofService("the Service \(service) having no ready pod")
-    case .badVersion: ofService("a bad version of \(service) that passes its readiness probe")
-    case .overload:
-      ofService(
-        "the overload of the pods of \(service)",
-        outcome.configuration.service(service).hasFixedEndpoints ? .podRate : .replicas)
-    case .noLeader: ofService("\(service) having no leader or primary")
-    case .timeout: RootCause(.call(failure), "responses that take longer than the users wait", nil)
-    case .lookup: ofService("failed lookups of the name \(service)")
+    case .unreachable: named(.routing)
+    case .deadNode: named(.nodeCheck)
+    case .overload: ofService(key: settings.hasFixedEndpoints ? .podRate : .replicas)
+    case .deadPod, .noEndpoint, .badVersion, .noLeader, .lookup: ofService()
     }
   }
 }

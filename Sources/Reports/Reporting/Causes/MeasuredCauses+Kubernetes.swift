@@ -7,9 +7,8 @@ import FedsimStatistics
 extension MeasuredCauses {
   /// Returns the parts of the time without deployments, which the metric `parts` has by cause.
   func blockedDeployments(_ row: ScoreRow, _ figure: ScoreFigure, parts: Metric) -> Breakdown? {
-    let subject =
-      row == .deployBlocked ? "nothing can be deployed" : "a cluster or region cannot deploy"
-    return time(row, "\(subject) for", figure, parts: parts) { labels, time in
+    let subject = Breakdown.Subject(.blockedDeployments(isEverywhere: row == .deployBlocked))
+    return time(row, subject, figure, parts: parts) { labels, time in
       labels[.kind].flatMap(Blocker.init)?.part(time, cluster: labels[.cluster], in: outcome)
     }
   }
@@ -57,34 +56,28 @@ extension MeasuredCauses {
         ($0.rawValue, $0.part(time($0.rawValue), cluster: cluster, service: service, in: outcome))
       }
     }
-    func part(_ stage: CauseKind.PodStage, _ title: String, _ text: String, _ key: Setting? = nil)
-      -> [Stage]
-    {
-      let kind: CauseKind = stage == .takeover ? .blocker(.manager) : .pod(stage)
-      return [(stage.rawValue, Breakdown.Part(title, kind, text, key, time(stage.rawValue)))]
+    func part(_ stage: CauseKind.PodStage, _ key: Setting? = nil) -> [Stage] {
+      let cause = RootCause(stage == .takeover ? .blocker(.manager) : .pod(stage), key: key)
+      return [(stage.rawValue, Breakdown.Part(.shortName, cause, time(stage.rawValue)))]
     }
     let all = [
       parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers, .etcdBackoff),
-      part(.takeover, "new manager", "the wait for a new controller manager"),
+      part(.takeover),
       parts(.grace, .markingQueue, .taintsRestricted),
-      part(.taintQueue, "taint queue", "the rate at which dead nodes are tainted", .taintEvery),
-      part(.restart, "manager restart", "timers that a new controller manager starts again"),
+      part(.taintQueue, .taintEvery),
+      part(.restart),
       parts(.toleration, .podCrash),
-      part(.evictionQueue, "eviction queue", "the rate limit on evictions", .controllerRate),
-      part(
-        .nodeDeletion, "node deletion", "the wait until the cloud deletes the Node",
-        .deleteLostNodesAfter),
-      part(
-        .outOfService, "out of service", "the wait for the out-of-service taint",
-        .outOfServiceAfter),
+      part(.evictionQueue, .controllerRate),
+      part(.nodeDeletion, .deleteLostNodesAfter),
+      part(.outOfService, .outOfServiceAfter),
       parts(
         .oldPod, .scheduler, .noRoom, .spread, .volumeZone, .pinnedRegion, .newNode, .nodeLimit,
         .volumeDetach),
-      part(.startup, "pod start", "scheduling and starting the new pod"), parts(.podRestart),
+      part(.startup), parts(.podRestart),
     ]
     var found = Breakdown(
       .podsMissingFor,
-      "lost pods are missing for\(figure.atLeast)",
+      .init(.missingPods, isLowerBound: figure.isUnrecovered),
       isRecovery: true, all.joined().map(\.part))
     let last = figure.isUnrecovered ? run.remainingBlockers(of: metric, labels).first : nil
     found?.blame(remaining: [all.joined().first { $0.kind == last?[.kind] }?.part.cause])
@@ -98,21 +91,12 @@ extension MeasuredCauses {
       run.histogram(.failover, filter: stage.filter)?.value(of: .max)
     }
     guard let end = time(.started) else { return nil }
-    let stages: [Breakdown.Part] = [
-      .init(
-        "detection", .failover(.detected), "the hub's health check of the lost cluster", nil,
-        time(.detected) ?? 0),
-      .init(
-        "toleration", .failover(.evicted), "the hub's toleration of a cluster that is NotReady",
-        .evictAfter,
-        time(.evicted) ?? 0),
-      .init(
-        "delivery", .failover(.shown), "delivering the change to the other clusters", nil,
-        time(.shown) ?? 0),
-      .init("pod start", .failover(.started), "starting the new pods", nil, end),
-    ]
+    let stages = [FailoverStage.detected, .evicted, .shown, .started].map { stage in
+      let cause = RootCause(.failover(stage), key: stage == .evicted ? .evictAfter : nil)
+      return Breakdown.Part(.shortName, cause, time(stage) ?? 0)
+    }
     return Breakdown(
-      .podsMissingFor, "the hub's move of the pods to other clusters takes",
+      .podsMissingFor, .init(.hubFailover),
       isRecovery: true,
       Self.differences(stages, until: end))
   }
@@ -133,26 +117,17 @@ extension MeasuredCauses {
     let ready = hasHub && time("ready") > applied ? time("ready") : total
     let wave = [Setting.gitOpsWave, .hubWave].first(where: configuration.has)
     let isNormal = row.isNormal
-    let stages: [Breakdown.Part] = [
-      .init(
-        "fetch", .rollout(.fetch), "the wait for the next poll of Git",
-        configuration.hasWebhook ? nil : .webhook, time("fetched")),
-      wave != nil && isNormal
-        ? .init("waves", .rollout(.waves), "the wait for the earlier waves", wave, applied)
-        : .init(
-          "delivery", .rollout(.delivery), "delivering the change to the last cluster", nil, applied
-        ),
-      .init(
-        "rate limit", .blocker(.rateLimit), "the rate limit of the controllers", .controllerRate,
-        min(ready, applied &+ throttled)),
-      .init(
-        "pods", .rollout(.pods),
-        isNormal ? "replacing the pods, one batch after another" : "the wait for nodes and pods",
-        nil, ready),
-      .init(
-        "status", .rollout(.status), "the wait for the clusters' status at the hub",
-        isNormal ? .reportEvery : nil, total),
+    let hasWaves = wave != nil && isNormal
+    let ends: [(cause: RootCause, time: Int64)] = [
+      (
+        RootCause(.rollout(.fetch), key: configuration.hasWebhook ? nil : .webhook), time("fetched")
+      ),
+      (hasWaves ? RootCause(.rollout(.waves), key: wave) : RootCause(.rollout(.delivery)), applied),
+      (RootCause(.blocker(.rateLimit), key: .controllerRate), min(ready, applied &+ throttled)),
+      (RootCause(.rollout(.pods), isNormal ? nil : .awaitedNodes), ready),
+      (RootCause(.rollout(.status), key: isNormal ? .reportEvery : nil), total),
     ]
+    let stages = ends.map { Breakdown.Part(.shortName, $0.cause, $0.time) }
     var parts = Self.differences(stages, until: total)
     // A wait for a fault to end has passed within the longest of those stages.
     for blocker in Blocker.allCases where blocker != .rateLimit {
@@ -164,7 +139,7 @@ extension MeasuredCauses {
       parts.append(blocker.part(time, in: outcome))
     }
     assert(total < 0 || parts.sum == total, "the stages must add up to the rollout")
-    return Breakdown(row, "the longest rollout takes", parts)
+    return Breakdown(row, .init(.rollout), parts)
   }
 
   /// Turns the times at which consecutive `stages` end into their lengths.
@@ -174,7 +149,7 @@ extension MeasuredCauses {
     return stages.map { stage in
       let finish = min(end, max(start, stage.amount))
       defer { start = finish }
-      return .init(stage.title, stage.cause, finish - start)
+      return .init(stage.label, stage.cause, finish - start)
     }
   }
 }

@@ -12,19 +12,19 @@ extension MeasuredCauses {
       leftOut: row == .lagAmongOthers ? card.struckRegions : [])
     let phase = row.measured?.period
     let isAverage = row.measured?.isTail == false
-    let words = PeriodWords(outcome, figure.period)
-    let period = phase.map { words[$0] } ?? (words.isOneOfSeveral ? words.during : nil)
-    let opening = outcome.isDisturbed ? period.map { "\($0), " } ?? "" : ""
+    let period = figure.period ?? outcome.focus
+    let named: RunPhase? = phase ?? (outcome.isOneOfSeveral(period) ? .fault : nil)
+    let occasion = outcome.isDisturbed ? named.map { Occasion($0, of: period) } : nil
     let parts =
       switch phase {
       case nil: waits.ofChange(withLag: figure.value ?? 0, in: outcome.runs[figure.worstRun])
       case let phase? where isAverage: waits.ofAverageChange(in: phase)
       case let phase?: waits.ofSlowestChange(in: phase)
       }
-    let others = row == .lagAmongOthers ? " among the other regions" : ""
-    let target = figure.filter[.to].map { " to \(outcome.withoutProvider($0))" } ?? others
-    let change = isAverage ? "the average change" : "the slowest change"
-    var found = Breakdown(row, "\(opening)\(change)\(target) takes\(figure.atLeast)", parts)
+    let subject = Breakdown.Subject(
+      .change(isAverage: isAverage, isAmongOthers: row == .lagAmongOthers),
+      region: figure.filter[.to], occasion: occasion, isLowerBound: figure.isUnrecovered)
+    var found = Breakdown(row, subject, parts)
     found?.hasOwnWaits = true
     found?.isAverage = isAverage
     if phase == .fault || phase == .after {
@@ -58,20 +58,20 @@ extension MeasuredCauses {
     let records = outcome.runs[figure.worstRun].wholeRunRecords(.changesNotCopied)
     let parts = records.filter { $0.labels.matches(figure.filter) }.compactMap { record in
       let cause = record.labels[.kind].flatMap(LagCause.init)?.cause(in: outcome)
-      return cause.map { Breakdown.Part($0.text, $0, record.scalar) }
+      return cause.map { Breakdown.Part($0, record.scalar) }
     }
-    return Breakdown(.changesNotCopied, "changes that are not copied", unit: .count, parts)
+    return Breakdown(.changesNotCopied, .init(.uncopiedChanges), unit: .count, parts)
   }
 
   /// Returns the lookups of `figure` that have found no endpoint, by their cause.
   func emptyLookups(_ figure: ScoreFigure) -> Breakdown? {
     let parts = counts(of: .resolveMissed, like: figure).map { labels, count in
       let cause = outcome.causeOfWrongAnswer(labels[.kind] ?? "", service: labels[.service] ?? "")
-      var part = Breakdown.Part(cause.text, cause, count)
+      var part = Breakdown.Part(cause, count)
       part.staleService = labels[.service]
       return part
     }
-    return Breakdown(.emptyLookups, "empty lookups", unit: .count, parts)
+    return Breakdown(.emptyLookups, .init(.emptyLookups), unit: .count, parts)
   }
 }
 

@@ -46,9 +46,11 @@ extension MeasuredCauses {
     } else {
       stages = stagesByPeriod(of: figure, isOwn)
     }
+    let subject = Breakdown.Subject(
+      .apiDowntime, region: figure.region, occasion: occasion(of: figure),
+      isLowerBound: figure.isUnrecovered)
     var found = Breakdown(
-      .apiDowntime,
-      "\(opening(of: figure))the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
+      .apiDowntime, subject,
       isRecovery: true, stages.map(\.part))
     found?.hasOwnWaits = true
     let last = run.remainingBlockers(of: metric, figure.filter).first(where: isOwn)
@@ -65,17 +67,16 @@ extension MeasuredCauses {
     return found
   }
 
-  /// Returns the words that begin a clause on an outage or a longest delay, if one of several
-  /// periods has all of it; otherwise nothing.
-  func opening(of figure: ScoreFigure) -> String {
-    guard card.periods.count > 1, let period = figure.period else { return "" }
+  /// Returns the time of an outage or a longest delay, if one of several periods has all of it.
+  func occasion(of figure: ScoreFigure) -> Occasion? {
+    guard card.periods.count > 1, let period = figure.period else { return nil }
     let own = outcome.runs[figure.worstRun].periods.filter { $0.period.corresponds(to: period) }
     let outages = Set(own.flatMap(\.downtimes).flatMap(\.periods))
-    guard figure.outages.allSatisfy(outages.contains) else { return "" }
+    guard figure.outages.allSatisfy(outages.contains) else { return nil }
     let beginsLater = figure.outages.first.map {
       own.flatMap(\.period.windows).sorted().overlap(with: $0) == 0
     }
-    return PeriodWords(outcome, period)[beginsLater == true ? .after : .fault] + ", "
+    return Occasion(beginsLater == true ? .after : .fault, of: period)
   }
 
   /// Returns the stages of a downtime in each period, with the causes that were measured there.
@@ -133,15 +134,15 @@ extension MeasuredCauses {
       }
       let known = causes.parts(of: waits)
       let rest = own.reduce(0) { $0 &+ $1.scalar } &- known.sum
-      return (known + [Breakdown.Part(cause.text, cause, rest)]).map { (stage, $0) }
+      return (known + [Breakdown.Part(cause, rest)]).map { (stage, $0) }
     }
   }
 
   func failedRequests(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let isKubernetes = figure.metric == .apiFailed || figure.metric == .apiDowntime
-    let words = PeriodWords(outcome)
-    let time = words.isOneOfSeveral ? " " + words.during : ""
-    let subject = "failed \(isKubernetes ? "kubectl " : "")requests\(place(of: figure))\(time)"
+    let subject = Breakdown.Subject(
+      .failedRequests(areOfKubectl: isKubernetes), region: figure.region,
+      occasion: outcome.isOneOfSeveral(outcome.focus) ? Occasion(.fault, of: outcome.focus) : nil)
     guard !isKubernetes else {
       if row != .apiDowntime, figure.value ?? 0 < 10_000 { return nil }
       // Without a root cause in this scope, the commands count by what they have met.
@@ -196,6 +197,6 @@ extension MeasuredCauses {
     let cause = RootCause(error: error)
     let needsLeader =
       cause.kind == .timeouts || error.contains("leader") || error.contains("proposal dropped")
-    return Breakdown.Part(error, (needsLeader ? elections : nil) ?? cause, count)
+    return Breakdown.Part(.recorded(error), (needsLeader ? elections : nil) ?? cause, count)
   }
 }

@@ -63,10 +63,10 @@ package struct MeasuredCauses {
     return card.harmsInOtherPeriods(row)
   }
 
-  /// Returns the words that give the main cause of `row`; nil if no cause was measured.
-  package func reason(for row: ScoreRow) -> Reason? {
+  /// Returns the main cause of `row`; nil if no cause was measured.
+  func diagnosis(for row: ScoreRow) -> Diagnosis? {
     if row == .regionsDown || row == .regionsNotRecovered {
-      return reason(for: card.leadingDowntime)
+      return diagnosis(for: card.leadingDowntime)
     }
     let figure = card.stated(row)
     if figure?.isUnanswered == true { return nil }
@@ -76,11 +76,11 @@ package struct MeasuredCauses {
     if !outcome.isDisturbed, [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
       Overload(ofRequestsIn: outcome) != nil
     {
-      return Reason("because of an overload")
+      return Diagnosis(.overload)
     }
     // A comparison can turn on a lag that is excused, and so is not among the harms.
-    if row == .lagLongest, figure.period != nil { return reason(for: row, figure) }
-    return reason(
+    if row == .lagLongest, figure.period != nil { return diagnosis(for: row, figure) }
+    return diagnosis(
       from: allBreakdowns.first { $0.row == row && $0.figure == figure }, for: row, figure)
   }
 
@@ -89,16 +89,18 @@ package struct MeasuredCauses {
     card.stated(row).flatMap { breakdown(of: row, $0) }.flatMap { $0.hasOwnWaits ? $0 : nil }
   }
 
-  /// Returns the words for the main cause of another `figure` of `row` than the one that is stated.
-  func reason(for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
-    figure.value == nil ? nil : reason(from: breakdown(of: row, figure), for: row, figure)
+  /// Returns the main cause of another `figure` of `row` than the one that is stated.
+  func diagnosis(for row: ScoreRow, _ figure: ScoreFigure) -> Diagnosis? {
+    figure.value == nil ? nil : diagnosis(from: breakdown(of: row, figure), for: row, figure)
   }
 
-  private func reason(from found: Breakdown?, for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
+  private func diagnosis(from found: Breakdown?, for row: ScoreRow, _ figure: ScoreFigure)
+    -> Diagnosis?
+  {
     guard let found, !isFarFrom(figure, found),
       found.hasOwnWaits || found.cause.kind != .unexplainedTime
-    else { return limited(to: figure).events.reason(for: row) }
-    return Reason(found, in: outcome)
+    else { return limited(to: figure).events.diagnosis(for: row) }
+    return Diagnosis(found)
   }
 
   /// Returns whether the requests that `found` divides differ too much from those of a latency's
@@ -113,36 +115,36 @@ package struct MeasuredCauses {
     return found.row.isNormal || !found.hasOwnWaits || !latency.isUsualLatency
   }
 
-  /// The sentences on the overload of etcd and of the replication.
-  var overloads: [String] {
-    [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(\.?.sentence)
+  /// The overloads of etcd and of the replication.
+  var overloads: [Overload] {
+    [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(\.self)
   }
 
   private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
 
   private var events: MeasuredEvents { MeasuredEvents(outcome: outcome, card: card) }
 
-  /// Returns one sentence for each cause, the most serious first. The causes of the `explained`
+  /// Returns one remark for each cause, the most serious first. The causes of the `explained`
   /// rows have been given already.
   /// With `isBrief`, no latency is explained beside an outage whose cause is known, and no usual
   /// one beside a slowdown.
-  func sentences(besides explained: [ScoreRow], isBrief: Bool = false) -> [String] {
+  func remarks(besides explained: [ScoreRow], isBrief: Bool = false) -> [Remark] {
     let hasOutage = allBreakdowns.contains {
       !$0.row.isNormal && $0.row.baseline == nil && $0.cause.kind != .timeouts
     }
     let hasSlowdown = card.harms.contains(where: \.isOfDisturbedPeriod)
-    let (events, overloads) = (events, overloads)
+    let (events, overloads) = (events, overloads.map(Remark.overload))
     let known = allBreakdowns.filter { explained.contains($0.row) }.map(\.cause)
     let others = breakdowns.filter {
       ![.unexplainedTime, .timeouts].contains($0.cause.kind) && !known.contains($0.cause)
         && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))
         && !(isBrief && hasSlowdown && !card.showsHarm($0.row))
     }
-    let found = others.map { $0.sentence(in: outcome) }
+    let found = others.map(Remark.breakdown)
     let count = others.count { card.showsHarm($0.row) }
     // An overload during a fault is usually an effect of it, and not the story.
     return events.origins + (outcome.isDisturbed ? [] : overloads) + found.prefix(count)
-      + data.sentences + events.effects(besides: explained)
+      + data.remarks + events.effects(besides: explained)
       + (outcome.isDisturbed ? overloads : []) + found.dropFirst(count)
   }
 
@@ -210,19 +212,16 @@ package struct MeasuredCauses {
     }
   }
 
-  /// Returns " in us-east-1" for a figure that has a worst region, and else nothing.
-  func place(of figure: ScoreFigure) -> String {
-    figure.region.map { " in \(outcome.withoutProvider($0))" } ?? ""
-  }
-
   /// Returns the parts of a time, which `metric` has by cause. If the outage has not ended, the
   /// main part is the one that still blocks the recovery.
   func time(
-    _ row: ScoreRow, _ subject: String, _ figure: ScoreFigure, parts metric: Metric,
+    _ row: ScoreRow, _ subject: Breakdown.Subject, _ figure: ScoreFigure, parts metric: Metric,
     part: (Labels, Int64) -> Breakdown.Part?
   ) -> Breakdown? {
     let all = counts(of: metric, like: figure).compactMap(part)
-    var found = Breakdown(row, subject + figure.atLeast, all)
+    var subject = subject
+    subject.isLowerBound = figure.isUnrecovered
+    var found = Breakdown(row, subject, all)
     found?.blame(remaining: remainingBlockers(of: metric, figure).map { part($0, 0)?.cause })
     return found
   }
@@ -234,7 +233,7 @@ package struct MeasuredCauses {
   }
 
   private func apiDowntime(_ figure: ScoreFigure) -> Breakdown? {
-    let subject = "the API downtime\(place(of: figure)) lasts"
+    let subject = Breakdown.Subject(.apiDowntime, region: figure.region)
     return time(.apiDowntime, subject, figure, parts: .apiDowntimeBy, part: failedCommands)
   }
 
@@ -242,7 +241,7 @@ package struct MeasuredCauses {
   func failedCommands(_ labels: Labels, _ amount: Int64) -> Breakdown.Part {
     let kind = labels[.kind] ?? ""
     if kind == Blocker.partition.rawValue {
-      return .init(kind, .unreachableQuorum, amount)
+      return .init(.recorded(kind), .unreachableQuorum, amount)
     } else if let blocker = Blocker(rawValue: kind) {
       return blocker.part(amount, cluster: labels[.cluster], in: outcome)
     }
@@ -250,18 +249,15 @@ package struct MeasuredCauses {
       ClientExperience(outcome: outcome).mainError?.contains("database space exceeded") == true
     let cause: RootCause =
       switch kind {
-      case "unreachable":
-        RootCause(
-          .error, "connections to API servers that are broken or refused", nil, naming: [kind])
-      case "rejected":
-        RootCause(.error, "API servers that have no free seats", .seats, naming: [kind])
+      case "unreachable": RootCause(.error, .brokenConnections, naming: [kind])
+      case "rejected": RootCause(.error, .noSeats, key: .seats, naming: [kind])
       default:
         isFull
           ? RootCause(error: "database space exceeded")
           : outcome.repeatedElections(in: CauseScope(cluster: labels[.cluster]))
-            ?? RootCause(.slowResponses, "API servers that get no answer from etcd", nil)
+            ?? RootCause(.slowResponses)
       }
-    return Breakdown.Part(kind, cause, amount)
+    return Breakdown.Part(.recorded(kind), cause, amount)
   }
 
   /// Returns the counts of `metric` by their `kind` label, in the run and the scope of `figure`.

@@ -5,7 +5,7 @@ import FedsimSimKernel
 import FedsimStatistics
 import FedsimText
 
-/// Sentences about what was counted between the start of a failure and its effects.
+/// What was counted between the start of a failure and its effects.
 struct MeasuredEvents {
   @Indirect var outcome: Outcome
   let card: Scorecard
@@ -15,19 +15,15 @@ struct MeasuredEvents {
     outcome.value(metric, .value, filter: filter).present.max() ?? 0
   }
 
-  private func times(_ count: Int64) -> String {
-    count == 1 ? "once" : count == 2 ? "twice" : "\(count.grouped) times"
-  }
-
   /// What lies at the start of a failure although the scenario has no fault for it.
-  var origins: [String] {
+  var origins: [Remark] {
     let harms = card.harms
     // A rollout that does not finish has a recorded reason of its own.
     var found =
-      unfinishedRollout == nil ? DisruptionDescription(outcome: outcome).unfinishedSteps : []
+      unfinishedRollout == nil ? DisruptionHistory(outcome: outcome).unfinishedSteps : []
     if harms.contains(.healthyNotReady) {
       found += outcome.warnings.filter { $0.code == ScenarioWarning.timersMustFail }.map {
-        $0.text.capitalizedFirst + "."
+        .timersMustFail(warning: $0.text)
       }
     }
     guard !harms.isEmpty else { return found }
@@ -38,40 +34,34 @@ struct MeasuredEvents {
     if !outcome.configuration.has(.faultDiskDelay), worst(.elections) > 0,
       stall >= outcome.configuration.duration(of: .electionTimeout) ?? .max
     {
-      let disk = RootCause(
-        .latency(.leaderDisk), "The disk stalls for up to \(PlainNumber.duration(stall))", .disk)
-      found.append("\(disk.textWithSetting(in: outcome)), which exceeds the election timeout.")
+      found.append(.diskStall(stall, RootCause(.latency(.leaderDisk), key: .disk)))
     }
     if ClientExperience(outcome: outcome).hasClusterWithoutLeader {
-      found.append("An etcd cluster never has a leader that a majority can reach.")
+      found.append(.neverALeader)
     }
     return found
   }
 
   /// Returns the cause of a harm that has no breakdown; nil if none is known.
-  func reason(for row: ScoreRow) -> Reason? {
+  func diagnosis(for row: ScoreRow) -> Diagnosis? {
     // Without a fault, only refused writes make a mirror give up changes.
     if row == .lostWrites, outcome.faults.isEmpty,
       outcome.total(.lagShare, filter: Labels(.kind, LagCause.quota.rawValue)) > 0
     {
-      return Reason(outcome.exhaustedQuota, in: outcome)
+      return Diagnosis(.cause(outcome.exhaustedQuota))
     }
     if row == .lostUpdates {
-      return Reason(
-        RootCause(.setting(.conflicts), "concurrent writes, of which only one is kept", .conflicts),
-        in: outcome)
+      return Diagnosis(.cause(RootCause(.setting(.conflicts), key: .conflicts)))
     }
     if row == .doubleRun, outcome.system?.failover == .on {
-      let cause = RootCause(
-        .setting(.evictAfter), "the hub's eviction of a cluster that still runs them", .evictAfter)
-      return Reason(cause, in: outcome)
+      return Diagnosis(.cause(RootCause(.setting(.evictAfter), key: .evictAfter)))
     }
     let isNeverReady = outcome.steps.contains { outcome.configuration.step($0.text).isNeverReady }
     if [.podsMissingFor, .podsDown].contains(row), isNeverReady {
-      return Reason("because the pods of the bad version never become ready")
+      return Diagnosis(.badVersion)
     }
     if let cause = row == .catchUp ? causeOfCatchUp : causeOfSlowdown(in: row) {
-      return Reason(cause, in: outcome)
+      return Diagnosis(.cause(cause))
     }
     guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
       return nil
@@ -79,12 +69,9 @@ struct MeasuredEvents {
     let inForce = run.disruptions.filter { $0.end ?? .max >= run.endTime }
       .compactMap { $0.fault(among: outcome.faults)?.clause }
       .map(outcome.withoutProvider).filter { !$0.isEmpty }
-    if !inForce.isEmpty {
-      return Reason(
-        "under a fault that has not ended (\(inForce.distinct.prefix(2).map(\.self).listed))")
-    }
+    if !inForce.isEmpty { return Diagnosis(.faultsInForce(inForce.distinct)) }
     let isOverloaded = Overload(ofRequestsIn: outcome) ?? Overload(ofChangesIn: outcome) != nil
-    return isOverloaded ? Reason("because of an overload") : nil
+    return isOverloaded ? Diagnosis(.overload) : nil
   }
 
   /// Returns what has held up the catch-up of a member for half of its time; nil if nothing has.
@@ -113,8 +100,7 @@ struct MeasuredEvents {
       !row.isNormal, let figure = card.stated(row), let time = figure.value
     else { return nil }
     if measured.quantity == .serializableRead, measured.isTail, isDueToRemoteReads(figure) {
-      return RootCause(
-        .latency(.clientTrip), "the round trip to a member in another region", .clientMembers)
+      return RootCause(.latency(.clientTrip), .remoteMemberTrip, key: .clientMembers)
     }
     let stalls = outcome.histogram(.retransmissionWait, filter: figure.place)
     if measured.isTail, stalls.max >= time / 2 { return .retransmission }
@@ -137,54 +123,45 @@ struct MeasuredEvents {
 
   /// Returns what the control plane went through, and what it did not do. The causes of the
   /// `explained` rows have been given already.
-  func effects(besides explained: [ScoreRow]) -> [String] {
+  func effects(besides explained: [ScoreRow]) -> [Remark] {
     let harms = card.harms
     let isExplained = explained.contains { card[$0]?.value == nil && $0 != .dataLoss }
-    let rollout =
-      isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
+    let rollout = isExplained ? nil : unfinishedRollout.map(Remark.unfinishedRollout)
     var found =
       [rollout, newQuorum].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     found += neededReplicas
     guard outcome.hasData(.nodesTotal), !harms.isEmpty else { return found }
-    let counts: [(Metric, String)] = [
-      (.elections, "etcd elects a new leader"), (.apiRestarts, "an API server restarts"),
-      (.managerExits, "a controller manager or scheduler loses its Lease"),
-    ]
-    let clauses = counts.filter { worst($0.0) > 0 }.map { "\($1) \(times(worst($0)))" }
-    return found + (clauses.isEmpty ? [] : ["During the run, \(clauses.listed)."])
+    let counts = [Metric.elections, .apiRestarts, .managerExits].map { worst($0) }
+    guard counts.contains(where: { $0 > 0 }) else { return found }
+    return found + [.restarts(elections: counts[0], apiServers: counts[1], managers: counts[2])]
   }
 
-  /// Sentences on the number of replicas that each overloaded service needs.
-  private var neededReplicas: [String] {
-    var found: [String] = []
+  /// The number of replicas that each overloaded service needs.
+  private var neededReplicas: [Remark] {
+    var found: [Remark] = []
     for service in outcome.labelValues(.service, of: .neededReplicas) {
-      let (own, key) = (Labels(.service, service), Setting.maxReplicas.path(of: service))
+      let own = Labels(.service, service)
       let needed = worst(.neededReplicas, own)
       // A limit that the pods never reach in this run would hold them back next.
       if let limit = outcome.configuration.service(service).maxReplicas, limit < needed,
         outcome.clusters.count == 1, card.isUnended(.callDowntime),
         worst(.callRootCauses, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
       {
-        found.append(
-          "The autoscaler's limit is too low as well: \(service) needs \(needed.grouped) "
-            + "replicas (`\(key)` is \(limit.grouped))."
-        )
+        found.append(.lowReplicaLimit(service: service, needed: needed, limit: limit))
       }
       // More replicas do not help pods that wait for something else.
       if worst(.callRootCauses, own.with(kind: CallFailure.overload.rawValue)) * 10
         > worst(.callsFailed)
       {
-        found.append(
-          "With \(needed.grouped) replicas, the busiest pods of \(service) would be at most "
-            + "90% busy.")
+        found.append(.neededReplicas(service: service, needed: needed))
       }
     }
     return found
   }
 
   /// The member that completes the quorum only during the fault; nil if writes are no slower then.
-  private var newQuorum: String? {
+  private var newQuorum: Remark? {
     guard let slow = card.harmfulChanges(in: .of(.write, .fault)).first, outcome.clusters.count == 1
     else { return nil }
     let outcome = outcome.limited(to: slow.figure.period)
@@ -198,12 +175,11 @@ struct MeasuredEvents {
     let (new, old) = (
       outcome.configuration.label(ofMember: during), outcome.configuration.label(ofMember: before)
     )
-    let period = PeriodWords(outcome).during.capitalizedFirst
-    return "\(period), \(new) completes the quorum instead of \(old)."
+    return .newQuorum(member: new, insteadOf: old, Occasion(.fault, of: outcome.focus))
   }
 
   /// What a federation did to its own workloads.
-  private var federationEvents: [String] {
+  private var federationEvents: [Remark] {
     func times(of impact: FaultImpact) -> Int64? {
       outcome.histogram(.aftermath, filter: Labels(.kind, impact.rawValue)).value(of: .max)
     }
@@ -216,82 +192,55 @@ struct MeasuredEvents {
         (outcome.duration &- $0 &- time).magnitude < 2_000_000_000
       }
     }
-    let sentences: [String?] = [
-      card.lagToDownCluster.map { lag in
-        let region = outcome.withoutProvider(lag.filter[.to] ?? "")
-        let cluster = lag.awaitsOwnCluster(in: outcome) ? "its cluster" : "their source"
-        return "Changes for \(region) wait \(lag.isUnrecovered ? "at least" : "up to") "
-          + "\(PlainNumber.duration(lag.value ?? 0)), including an outage of \(cluster)."
+    let remarks: [Remark?] = [
+      card.lagToDownCluster.map {
+        .lagToDownCluster($0, isReceiverDown: $0.awaitsOwnCluster(in: outcome))
       },
-      times(of: .fenced).map { _ in
-        "A member cluster that loses contact with the hub stops its own workloads."
-      },
-      times(of: .lastCopyDeleted).map { _ in
-        "A member cluster that reconnects to the hub deletes an object that no other cluster runs."
-      },
-      times(of: .forgotten).map {
-        "A restarted cluster needs up to \(PlainNumber.duration($0)) to find the remote "
-          + "services again."
-      },
-      wrongVerdict,
-      isOrphaned ? "The deletion removes only the hub's object, and the pods keep running." : nil,
-      staysEdited == true ? "The manual edit is not reverted in this run." : nil,
+      times(of: .fenced).map { _ in .fencedCluster },
+      times(of: .lastCopyDeleted).map { _ in .lastCopyDeleted },
+      times(of: .forgotten).map(Remark.forgottenServices), wrongVerdict,
+      isOrphaned ? .orphanedPods : nil, staysEdited == true ? .unrevertedEdit : nil,
     ]
-    return sentences.compactMap(\.self)
+    return remarks.compactMap(\.self)
   }
 
-  /// A sentence on a healthy cluster that the hub marks NotReady; nil if there is none.
-  private var wrongVerdict: String? {
+  /// A healthy cluster that the hub marks NotReady; nil if there is none.
+  private var wrongVerdict: Remark? {
     guard outcome.hasData(.failover, filter: FailoverStage.mistaken.filter) else { return nil }
     let skewed = outcome.runs.flatMap { $0.wholeRunRecords(.changesNotCopied) }.filter {
       $0.labels[.kind] == LagCause.clockBehind.rawValue
     }
     guard let region = skewed.first?.labels[.to], !card.showsHarm(.changesNotCopied) else {
-      return "The hub wrongly marks a healthy cluster NotReady."
+      return .mistakenHealthCheck
     }
-    let reason = Reason(LagCause.clockBehind.cause(in: outcome), in: outcome)
-    return "The cluster in \(outcome.withoutProvider(region)) gets no objects, \(reason.detailed)."
+    return .skewedCluster(region: region, LagCause.clockBehind.cause(in: outcome))
   }
 
   /// Why lost pods are not started elsewhere.
-  private var unmovedPods: [String] {
+  private var unmovedPods: [Remark] {
     let (stopped, replaced) = (worst(.podsStopped), worst(.podsReplaced))
     // The stages of a Kubernetes cluster's pods say so themselves.
     if outcome.system?.failover == .off, replaced == 0, stopped == 0 {
-      return ["The hub does not move replicas out of a lost cluster, because its failover is off."]
+      return [.failoverOff]
     }
-    var found: [String] = []
+    var found: [Remark] = []
     if replaced > 0, replaced < stopped {
-      found.append("Only \(replaced.grouped) of the \(stopped.grouped) stopped pods are replaced.")
+      found.append(.fewPodsReplaced(replaced, of: stopped))
     }
     if worst(.nodesShort) > 0, worst(.podsEvicted) > 0 {
-      found.append(
-        "The surviving nodes lack room for all pods, which would need "
-          + "\(counted(worst(.nodesShort), "more node"))."
-      )
+      found.append(.missingNodes(worst(.nodesShort)))
     }
     return found
   }
 
-  /// The recorded reason why a rollout does not finish, from "because" on; nil if all do.
-  var unfinishedRollout: Reason? {
+  /// The recorded reason why a rollout does not finish; nil if all do.
+  var unfinishedRollout: Diagnosis? {
     let figures = [card[.rollout], card[.rolloutInFault]].compactMap(\.self)
     guard let filter = figures.first(where: { $0.value == nil })?.filter else { return nil }
-    let reasons: KeyValuePairs<String, String> = [
-      "badVersion": "its new pods never become ready",
-      "lostNodes": "it waits for pods on nodes that are lost or cut off",
-      "unscheduled": "its pods stay Pending, for lack of a node with room or of a scheduler",
-      "notApplied": "the change does not reach every cluster",
-      "unconfirmed": "some clusters never report their pods to the hub as ready",
-      "fault": "a fault is in force until the run ends",
-      "runEnded": "the run ends first (`duration`)",
-      "superseded": "a later change of the Deployment replaces it",
-      "refused": "the Deployment is missing, or exists already",
-    ]
     if worst(.rolloutsUnfinished, filter.with(kind: "notApplied")) > 0,
       worst(.failedSyncs, Labels(.kind, "abandoned")) > 0
     {
-      return Reason("because Argo CD has used up its retries for the commit")
+      return Diagnosis(.abandonedSync)
     }
     if worst(.rolloutsUnfinished, filter.with(kind: "unscheduled")) > 0,
       let blocker = [Blocker.spread, .volumeZone, .pinnedRegion, .newNode, .nodeLimit, .noRoom]
@@ -300,8 +249,8 @@ struct MeasuredEvents {
         })
     {
       var cause = blocker.part(0, in: outcome).cause
-      cause.words += ", so that its pods stay Pending"
-      return Reason(cause, in: outcome)
+      cause.effect = .pendingPods
+      return Diagnosis(.cause(cause))
     }
     // A change that reaches no cluster waits for whatever still blocks deployments.
     if worst(.rolloutsUnfinished, filter.with(kind: "notApplied")) > 0,
@@ -310,12 +259,12 @@ struct MeasuredEvents {
       }).first,
       let blocker = last[.kind].flatMap(Blocker.init)
     {
-      return Reason(blocker.part(0, cluster: last[.cluster], in: outcome).cause, in: outcome)
+      return Diagnosis(.cause(blocker.part(0, cluster: last[.cluster], in: outcome).cause))
     }
     let isStuck = outcome.configuration.step(filter[.load] ?? "").isNeverReady
-    let reason =
-      isStuck
-      ? reasons[0] : reasons.first { worst(.rolloutsUnfinished, filter.with(kind: $0.key)) > 0 }
-    return reason.map { Reason("because \($0.value)") }
+    let recorded = RolloutObstacle.allCases.first {
+      worst(.rolloutsUnfinished, filter.with(kind: $0.rawValue)) > 0
+    }
+    return (isStuck ? .badVersion : recorded).map { Diagnosis(.rollout($0)) }
   }
 }

@@ -25,7 +25,7 @@ extension Outcome {
     if let repeated = repeatedElections(in: scope) { return repeated }
     let leaderless = value(.leaderless, .value, filter: scope.clusterFilter).present.max() ?? 0
     guard leaderless / 10 > configuration.duration(of: .electionTimeout) ?? .max else { return nil }
-    return causeInLinks("elections that never settle", scope)
+    return causeInLinks(scope, areRepeated: true)
   }
 
   /// Returns whether a queue of this `kind` can hold up a cluster. Slow start does not, nor does a
@@ -37,29 +37,26 @@ extension Outcome {
 
   /// Returns why a leader that works has lost its role.
   func causeOfStepDowns(in scope: CauseScope, areRepeated: Bool) -> RootCause {
-    let elections = areRepeated ? "elections that never settle" : "an election"
     let queue = Bottleneck(in: self, scope, waitingAtLeast: 100_000_000) {
       $0 != .linkDelay && canHoldUpRaft($0)
     }
     if let queue {
-      return RootCause(
-        .unstableLeader,
-        "\(areRepeated ? "repeated elections" : elections) after heartbeats "
-          + "were delayed by \(queue.cause.text)",
-        queue.cause.setting)
+      let detail = CauseDetail.elections(
+        areRepeated: areRepeated, .delayedHeartbeats(by: queue.cause))
+      return RootCause(.unstableLeader, detail, key: queue.cause.setting)
     }
-    return causeInLinks(elections, scope)
-      ?? RootCause(.unstableLeader, "elections that replace a leader which still works", nil)
+    return causeInLinks(scope, areRepeated: areRepeated)
+      ?? RootCause(.unstableLeader)
   }
 
-  /// Returns `elections` with the round trip that is long for their timeout; nil if none is.
-  private func causeInLinks(_ elections: String, _ scope: CauseScope) -> RootCause? {
+  /// Returns the elections with the round trip that is long for their timeout; nil if none is.
+  private func causeInLinks(_ scope: CauseScope, areRepeated: Bool) -> RootCause? {
     let key = Setting.electionTimeout
     // If the clusters have different timeouts, etcd's default stands for them.
     let longTrip = (configuration.duration(of: key) ?? 1_000_000_000) / 4
     if Bottleneck(in: self, scope, waitingAtLeast: longTrip / 2, where: { $0 == .linkDelay }) != nil
     {
-      return RootCause(.unstableLeader, "\(elections) while the fault delays a link", key)
+      return RootCause(.unstableLeader, .elections(areRepeated: areRepeated, .slowLink), key: key)
     }
     let trips = clusters.filter { $0.name == scope.cluster ?? $0.name }.flatMap { cluster in
       let own = cluster.members.compactMap(regionIndex(ofMember:)).filter { $0 < roundTrips.count }
@@ -67,6 +64,6 @@ extension Outcome {
     }
     guard let trip = trips.max(), trip > longTrip else { return nil }
     return RootCause(
-      .unstableLeader, "\(elections) at a round trip of \(PlainNumber.duration(trip))", key)
+      .unstableLeader, .elections(areRepeated: areRepeated, .roundTrip(trip)), key: key)
   }
 }

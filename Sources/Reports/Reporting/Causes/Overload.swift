@@ -5,13 +5,24 @@ import FedsimText
 
 /// A period in which work was offered faster than it was completed.
 package struct Overload {
+  enum Subject: Equatable {
+    /// The requests to one cluster, which has a name if there are several.
+    case requests(cluster: String?)
+    case replication
+  }
+
   /// The offered and the completed rate, in thousandths of a request or change per second. They are
   /// from the run with the median offered rate.
   let offered: Int64
   let achieved: Int64
   package let cause: RootCause
-  /// The summary: what is overloaded, both rates, and the bottleneck.
-  let sentence: String
+  let subject: Subject
+  /// The number of runs that have the overload.
+  let runCount: Int
+  /// The start and the length of an overload that passes, in nanoseconds; nil for a lasting one.
+  let spike: (start: Int64, length: Int64)?
+  /// Whether the completed rate includes work that was offered during the warm-up.
+  let includesWarmUpBacklog: Bool
 
   /// Finds the cluster that fell furthest behind its clients' requests.
   package init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
@@ -40,12 +51,8 @@ package struct Overload {
     let general = named?.cause(in: outcome) ?? LagCause(rawValue: kind)?.cause(in: outcome)
     guard let cause = longest?.cause ?? general else { return nil }
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
-    let subject =
-      !ofRequests
-      ? "Replication"
-      : outcome.clusters.count == 1 ? "The cluster" : "Cluster \(median.labels[.cluster] ?? "")"
-    let runs =
-      found.count < outcome.runs.count ? " in \(found.count) of \(outcome.runs.count) runs" : ""
+    let cluster = outcome.clusters.count == 1 ? nil : median.labels[.cluster] ?? ""
+    (subject, runCount) = (ofRequests ? .requests(cluster: cluster) : .replication, found.count)
     // The backlog of the warm-up is served first, and the totals of a report leave it out.
     let counted =
       outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
@@ -56,18 +63,8 @@ package struct Overload {
     let isSpike =
       median.start > outcome.warmup + 2_000_000_000
       && median.length * 2 < outcome.duration - median.start
-    let scale = PlainNumber.commonScale(for: [median.length, median.start])
-    let period =
-      isSpike
-      ? " for \(PlainNumber.duration(median.length, in: scale)), starting "
-        + "\(PlainNumber.duration(median.start, in: scale)) into the run"
-      : ""
-    sentence =
-      "\(subject) is overloaded\(period)\(runs): \(Self.rateText(offered)) "
-      + (ofRequests ? "requests per second are offered" : "changes per second are made")
-      + ", \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
-      + (includesWarmUpBacklog && !isSpike ? ", including the backlog from the warm-up" : "")
-      + ", and the bottleneck is \(cause.textWithSetting(in: outcome))."
+    spike = isSpike ? (median.start, median.length) : nil
+    self.includesWarmUpBacklog = includesWarmUpBacklog && !isSpike
   }
 
   private typealias OverloadRates = (
@@ -89,11 +86,5 @@ package struct Overload {
       )
     }
     return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
-  }
-
-  /// Formats a rate given in thousandths per second as a number per second: "1.6", "17,100".
-  package static func rateText(_ thousandths: Int64) -> String {
-    thousandths < 100_000
-      ? PlainNumber.number(thousandths, per: 1_000) : ((thousandths + 500) / 1_000).grouped
   }
 }

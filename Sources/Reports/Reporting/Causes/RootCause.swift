@@ -5,39 +5,40 @@ import FedsimResults
 /// A cause of a poor result, such as high latency, and the setting that controls it.
 package struct RootCause: Equatable, Sendable {
   /// What tells two causes apart for a reader, who does not see their settings.
-  struct Identity: Hashable {
+  struct Identity: Hashable, Sendable {
     let kind: CauseKind
     /// The services, clusters, regions or members that the cause names.
     var names: [String]
+  }
+
+  /// What the cause does to the affected service or lease, where that is not obvious.
+  enum Effect: Sendable { case readOnly, noRepair, pendingPods, newLeaseGivenUp }
+
+  /// Who or what can change the cause.
+  enum Control {
+    case provider
+    /// A key of the scenario with its value as text, and in nanoseconds if it is a duration.
+    case key(String, value: String?, duration: Int64?)
   }
 
   var identity: Identity
   /// The setting whose timer or limit was running, and the services to which it belongs.
   package var setting: Setting?
   package var services: [String]
-  /// A noun phrase, such as "the round trip to the leader". It is printed, and never compared.
-  var text: String { agents.map { "\($0) that \(words)" } ?? words }
-  /// The noun phrase, or what the `agents` do.
-  var words: String
-  /// A shorter phrase for the verdict; nil if `text` serves there too.
-  var brief: String?
-  /// Those whose behavior is the cause, such as "clients"; nil if `words` are a noun phrase.
-  private var agents: String?
+  /// What is known beyond its kind; nil if the kind says all.
+  var detail: CauseDetail?
+  var effect: Effect?
+  /// The service that waits or fails, or all that do so for the same reason at once.
+  var affected: [String]
 
   init(
-    _ kind: CauseKind, _ text: String, _ setting: Setting?, of service: String = "",
-    naming names: [String] = []
+    _ kind: CauseKind, _ detail: CauseDetail? = nil, key setting: Setting? = nil,
+    of service: String = "", naming names: [String] = []
   ) {
     identity = Identity(kind: kind, names: names.filter { !$0.isEmpty })
-    words = text
+    (self.detail, affected) = (detail, [service])
     self.setting = setting
     services = setting?.path() == setting?.rawValue ? [] : [service]
-  }
-
-  /// Creates the cause in which `agents` do what `predicate` says.
-  init(_ kind: CauseKind, agents: String, _ predicate: String, _ setting: Setting?) {
-    self.init(kind, predicate, setting)
-    self.agents = agents
   }
 
   package static func == (one: RootCause, other: RootCause) -> Bool {
@@ -64,31 +65,26 @@ package struct RootCause: Equatable, Sendable {
   }
 
   /// The faults that slow down a link and a disk.
-  static let slowLink: RootCause = RootCause(
-    .blocker(.linkDelay), "the delay that the fault adds to a link", .faultRTT)
-  static let slowDisk: RootCause = RootCause(
-    .blocker(.slowDisk), "the slowed-down disk", .faultDiskDelay)
-  static let partition: RootCause = RootCause(.blocker(.partition), "the partition", .faultLength)
-  static let range: RootCause = RootCause(
-    .rangeTime, "the CPU time for the keys that a range counts and returns", nil)
-  static let unexplained: RootCause = RootCause(.unexplainedTime, "time that is not explained", nil)
-  static let deadEndpoints: RootCause = RootCause(
-    .stage(.deadEndpoints), "dead endpoints that the clients still use", nil)
-  static let unreachableQuorum: RootCause = RootCause(
-    .stage(.unreachable), agents: "clients", "cannot reach etcd's quorum", .faultLength)
+  static let slowLink: RootCause = RootCause(.blocker(.linkDelay), key: .faultRTT)
+  static let slowDisk: RootCause = RootCause(.blocker(.slowDisk), key: .faultDiskDelay)
+  static let partition: RootCause = RootCause(.blocker(.partition), key: .faultLength)
+  static let range: RootCause = RootCause(.rangeTime)
+  static let unexplained: RootCause = RootCause(.unexplainedTime)
+  static let deadEndpoints: RootCause = RootCause(.stage(.deadEndpoints))
+  static let unreachableQuorum: RootCause = RootCause(.stage(.unreachable), key: .faultLength)
 
   /// Creates the cause behind an error that etcd or its client returned.
   init(error: String) {
     if error.contains("database space exceeded") {
-      self.init(.quota, "a database that has reached its quota", .quota)
+      self.init(.quota, key: .quota)
     } else if error.contains("too large") || error.contains("larger than max") {
-      self.init(.requestSize, "requests that exceed etcd's size limit", .valueSize)
+      self.init(.requestSize, key: .valueSize)
     } else if ["timed out", "deadline exceeded", "unanswered"].contains(where: error.contains) {
-      self.init(.timeouts, "timeouts", nil)
+      self.init(.timeouts)
     } else if error.hasPrefix("connection re") {
-      self.init(.processDown, "processes that are down", nil)
+      self.init(.processDown)
     } else {
-      self.init(.error, "the error \"\(error)\"", nil, naming: [error])
+      self.init(.error, .error(error), naming: [error])
     }
   }
 
@@ -120,44 +116,24 @@ package struct RootCause: Equatable, Sendable {
       ? "kubernetes.controlPlane" : path.replacing(/^groups\./, with: "kubernetes.etcd.")
   }
 
-  private func isUpToProvider(in outcome: Outcome) -> Bool {
-    guard let setting, outcome.configuration.management != .user else { return false }
-    return [.nodeGrace, .taintEvery, .controllerRate, .seats].contains(setting)
-      || setting.rawValue.hasPrefix("groups.") && setting != .members
-  }
-
-  /// Returns the text followed by the setting, with its value if the outcome has one. A duration is
-  /// given in `scale`, so that its sentence has only one unit.
-  package func textWithSetting(in outcome: Outcome, scale: Quantity.Scale? = nil) -> String {
-    text + remarks(in: outcome, scale: scale, after: nil)
-  }
-
-  /// The words that give this cause in a sentence, from "because" on.
-  var explanation: String { agents.map { "because \($0) \(words)" } ?? "because of \(words)" }
-
-  /// Returns the `note` and the setting in parentheses, after a space; empty if there is neither.
-  func remarks(in outcome: Outcome, scale: Quantity.Scale? = nil, after note: String?) -> String {
-    let notes = [note, settingWithValue(in: outcome, scale: scale)].compactMap(\.self)
-    return notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))"
-  }
-
-  private func settingWithValue(in outcome: Outcome, scale: Quantity.Scale?) -> String? {
+  /// Returns what controls the cause in the scenario of `outcome`; nil if no operator does.
+  func control(in outcome: Outcome) -> Control? {
     if isUpToProvider(in: outcome), outcome.configuration.management == .provider {
-      return "the provider sets this"
+      return .provider
     }
     // No operator can choose a slighter fault.
     guard let setting, let key = self.setting(in: outcome), !key.hasPrefix("faults.") else {
       return nil
     }
-    guard var value = outcome.settings[setting, of: service], !value.isEmpty else {
-      return "`\(key)`"
-    }
-    if value == "0ns" { value = "0s" }
-    if let scale, let time = outcome.configuration.duration(of: setting, for: service) {
-      guard time >= scale.size / 10 else { return "`\(key)`" }
-      value = PlainNumber.duration(time, in: scale)
-    }
-    return "`\(key)` is \(value)"
+    let value = outcome.settings[setting, of: service].flatMap { $0.isEmpty ? nil : $0 }
+    return .key(
+      key, value: value, duration: outcome.configuration.duration(of: setting, for: service))
+  }
+
+  private func isUpToProvider(in outcome: Outcome) -> Bool {
+    guard let setting, outcome.configuration.management != .user else { return false }
+    return [.nodeGrace, .taintEvery, .controllerRate, .seats].contains(setting)
+      || setting.rawValue.hasPrefix("groups.") && setting != .members
   }
 }
 

@@ -36,15 +36,11 @@ struct StageCauses {
     let clusters = records.compactMap { $0.labels[.to]?.split(separator: "/").first }
     guard let hub = outcome.configuration.hub, hub != scope.cluster, clusters.contains(hub[...])
     else { return nil }
-    let name = outcome.noun(ofCluster: hub)
+    let role = outcome.role(ofCluster: hub)
     return switch stage {
-    case .noQuorum: RootCause(.blocker(.hub), "the outage of \(name), which owns the objects", nil)
-    case .unreachable:
-      RootCause(
-        .stage(stage), agents: "clients", "cannot reach \(name), which owns the objects",
-        .faultLength)
-    case .detection:
-      RootCause(.stage(stage), "the wait for the election timeout in \(name)", .electionTimeout)
+    case .noQuorum: RootCause(.blocker(.hub), .ownerDown(role))
+    case .unreachable: RootCause(.stage(stage), .ownerUnreachable(role), key: .faultLength)
+    case .detection: RootCause(.stage(stage), .ownerDetection(role), key: .electionTimeout)
     default: nil
     }
   }
@@ -58,7 +54,7 @@ struct StageCauses {
       let place = own.first { $0.time >= time / 10 * 9 }?.regions ?? []
       var cause = kind.cause(between: place.map(outcome.withoutProvider), in: outcome)
       if case .stage(let stage) = kind { cause = self.cause(of: stage, []) }
-      var part = Breakdown.Part(cause.text, cause, time)
+      var part = Breakdown.Part(cause, time)
       part.component = .init(kind: cause.kind, names: [])
       return part
     }
@@ -68,30 +64,19 @@ struct StageCauses {
     switch stage {
     case .noQuorum: return Blocker.noQuorum.part(0, in: outcome).cause
     case .oldLog: return Blocker.oldLog.part(0, in: outcome).cause
-    case .staleLeader:
-      return RootCause(
-        .stage(stage), "a leader without check-quorum, which keeps its followers but no majority",
-        nil)
+    case .staleLeader: return RootCause(.stage(stage))
     case .firstElection where facts.hasClusterWithoutLeader:
-      return RootCause(.stage(stage), "elections that never succeed", .electionTimeout)
-    case .firstElection:
-      return RootCause(
-        .stage(stage), "the first election, which falls inside the measured time", .warmup)
+      return RootCause(.stage(stage), .electionsNeverSucceed, key: .electionTimeout)
+    case .firstElection: return RootCause(.stage(stage), key: .warmup)
     case .detection where outcome.total(.elections, filter: scope.clusterFilter) == 0:
-      return RootCause(.stage(stage), "an unresponsive leader that no election has replaced", nil)
-    case .detection:
-      return RootCause(
-        .stage(stage), "the followers' wait for the election timeout", .electionTimeout)
+      return RootCause(.stage(stage), .unreplacedLeader)
+    case .detection: return RootCause(.stage(stage), key: .electionTimeout)
     // Results before 0.7 have this stage also for a member that has lost contact with its leader.
     case .election where outcome.total(.leaderless, filter: scope.clusterFilter) == 0:
       return causeInMember(.unknownLeader)
-    case .election:
-      return outcome.failingElections(in: scope)
-        ?? RootCause(.stage(stage), "the election of a new leader", nil)
+    case .election: return outcome.failingElections(in: scope) ?? RootCause(.stage(stage))
     case .forcedElection:
-      return outcome.failingElections(in: scope)
-        ?? RootCause(
-          .stage(stage), "an election forced by a returning member without pre-vote", .preVote)
+      return outcome.failingElections(in: scope) ?? RootCause(.stage(stage), key: .preVote)
     case .spuriousElection:
       let timeout = outcome.configuration.duration(of: .electionTimeout) ?? .max
       return outcome.causeOfStepDowns(in: scope, areRepeated: length / 10 > timeout)
@@ -101,50 +86,24 @@ struct StageCauses {
 
   private func causeInConnections(_ stage: DowntimeStage, _ records: [MetricRecord]) -> RootCause? {
     let names = records.compactMap { $0.labels[.to]?.split(separator: "/").last }.distinct
-    let member =
-      names.count == 1
-      ? "the member \(outcome.configuration.label(ofMember: String(names[0])))" : "members"
-    let whichIs = names.count == 1 ? ", which is" : " that are"
+    let labels = names.map { outcome.configuration.label(ofMember: String($0)) }
+    let member: CauseDetail? = labels.count == 1 ? .member(stage, labels[0]) : nil
     return switch stage {
-    case .memberCutOff:
-      RootCause(
-        .stage(stage), agents: "clients", "use \(member)\(whichIs) cut off from the leader", nil)
-    case .memberDown:
-      RootCause(.stage(stage), agents: "clients", "use \(member)\(whichIs) down or paused", nil)
-    case .clientCutOff:
-      RootCause(.stage(stage), "a partition between the clients and \(member)", nil)
+    case .memberCutOff, .memberDown, .clientCutOff: RootCause(.stage(stage), member)
+    case .pinnedMember: RootCause(.stage(stage), member, key: .clientMembers)
     case .reconnecting: Blocker.reconnecting.part(0, in: outcome).cause
-    case .clientRetransmission:
-      RootCause(.stage(stage), agents: "clients", "wait for TCP's next retransmission", nil)
-    case .gracefulStop:
-      RootCause(.stage(stage), "a stopping member that waits for its open streams", nil)
-    case .clientBackoff:
-      RootCause(.stage(stage), "gRPC's backoff before the clients connect again", nil)
     case .clientTimeout
     where !outcome.hasData(.keepAliveTimeouts)
       && (outcome.configuration.has(.keepAlive) || timeout == nil):
-      RootCause(
-        .stage(stage), agents: "clients", "keep their connection to an unresponsive member", nil)
+      RootCause(.stage(stage), .keptConnection)
     case .clientTimeout:
-      RootCause(
-        .stage(stage), agents: "clients", "wait for an unresponsive member until they time out",
-        outcome.hasData(.keepAliveTimeouts) ? .keepAlive : timeout)
-    case .pinnedMember:
-      RootCause(
-        .stage(stage), agents: "clients",
-        "use only \(member)\(whichIs) down, paused or out of reach",
-        .clientMembers)
+      RootCause(.stage(stage), key: outcome.hasData(.keepAliveTimeouts) ? .keepAlive : timeout)
     case .unreachable: .unreachableQuorum
-    case .lostRequest:
-      RootCause(.stage(stage), agents: "clients", "wait for lost or delayed requests", nil)
-    case .lostUntilClientTimeout, .lostUntilServerTimeout:
-      RootCause(
-        .stage(stage), agents: "clients", "wait until their lost requests time out",
-        stage == .lostUntilClientTimeout ? .clientTimeout : .requestTimeout)
-    case .deadServer:
-      RootCause(
-        .stage(stage), agents: "lookups", "wait for a lost server or a stalled connection", nil)
-    case .noEndpoints: RootCause(.stage(stage), "a service that has no endpoint left", nil)
+    case .lostUntilClientTimeout: RootCause(.stage(stage), key: .clientTimeout)
+    case .lostUntilServerTimeout: RootCause(.stage(stage), key: .requestTimeout)
+    case .clientRetransmission, .gracefulStop, .clientBackoff, .lostRequest, .deadServer,
+      .noEndpoints:
+      RootCause(.stage(stage))
     case .deadEndpoints: .deadEndpoints
     default: nil
     }
@@ -152,26 +111,22 @@ struct StageCauses {
 
   private func causeInMember(_ stage: DowntimeStage) -> RootCause {
     switch stage {
-    case .startUp: return RootCause(.stage(stage), "a member opening its database", .keyCount)
-    case .unknownLeader:
-      return queue ?? RootCause(.stage(stage), "a member that has not heard from the leader", nil)
+    case .startUp: return RootCause(.stage(stage), key: .keyCount)
+    case .unknownLeader: return queue ?? RootCause(.stage(stage))
     case .catchUp:
       guard let queue = Bottleneck(in: outcome, scope, waitingAtLeast: 100_000_000) else {
-        return RootCause(
-          .stage(stage), "a member catching up on what it missed during the fault", .faultLength)
+        return RootCause(.stage(stage), key: .faultLength)
       }
-      return RootCause(
-        .stage(stage), "a member catching up, limited by \(queue.cause.text)", queue.cause.setting)
+      return RootCause(.stage(stage), .limitedCatchUp(by: queue.cause), key: queue.cause.setting)
     case .backendBlocked:
-      return !outcome.configuration.has(.stepTime)
-        ? RootCause(.stage(stage), "a member loading its database", .diskThroughput)
-        : RootCause(.stage(stage), "defragmentation, which blocks the member's backend", .stepTime)
+      return outcome.configuration.has(.stepTime)
+        ? RootCause(.stage(stage), .blockedBackend, key: .stepTime)
+        : RootCause(.stage(stage), key: .diskThroughput)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
-    case .handover:
-      return RootCause(.stage(stage), "the handover to another leader, which drops requests", nil)
+    case .handover: return RootCause(.stage(stage))
     // Results before 0.8 have this stage also between two timeouts.
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":
-      return RootCause(.stage(stage), "the pause until the clients' next request", nil)
+      return RootCause(.stage(stage))
     default: return .unexplained
     }
   }
@@ -187,8 +142,7 @@ struct StageCauses {
 
 extension RootCause {
   /// The cause of requests that a cut has delayed, but not failed.
-  static let retransmission: RootCause = RootCause(
-    .blocker(.reconnecting), "messages that TCP holds until it retransmits after the fault", nil)
+  static let retransmission: RootCause = RootCause(.blocker(.reconnecting), .heldByTCP)
 }
 
 extension StageCauses {

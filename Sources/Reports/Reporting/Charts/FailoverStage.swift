@@ -2,7 +2,7 @@ import FedsimResults
 import FedsimStatistics
 
 /// The stages of a failover in order. The raw values are the `kind` labels of the failover metric.
-enum FailoverStage: String, CaseIterable {
+enum FailoverStage: String, CaseIterable, Sendable {
   case detected, evicted, placed, shown, started, published, found, reached, returned, mistaken
 
   var filter: Labels { Labels(.kind, rawValue) }

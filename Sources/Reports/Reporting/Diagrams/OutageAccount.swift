@@ -51,7 +51,7 @@ package struct OutageAccount {
       }
     stages = causes.allBreakdowns.filter {
       $0.row == .apiDowntime && $0.isRecovery && $0.hasSeveralParts
-    }.map(\.summary)
+    }.map { $0.summary(in: outcome) }
     for row in card.harms {
       guard let kind = Harm.Kind(rawValue: row.rawValue), let worst = card[row] else { continue }
       let calls = row == .callDowntime ? [card.mainCallOutage, card.longestCallOutage] : []
@@ -91,6 +91,6 @@ package struct OutageAccount {
 
   /// Returns `text` followed by the key of `setting` and its value.
   package func words(_ text: String, with setting: Setting) -> String {
-    RootCause(.setting(setting), text, setting).textWithSetting(in: causes.outcome)
+    text + RootCause(.setting(setting), key: setting).remarks(in: causes.outcome, after: nil)
   }
 }

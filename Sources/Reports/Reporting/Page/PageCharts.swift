@@ -49,7 +49,7 @@ struct PageCharts {
       causes.breakdowns.filter { $0.unit == .nanoseconds && causes.card.harms.contains($0.row) }
         .prefix(2).compactMap {
           waterfall(
-            $0.title,
+            $0.title(in: causes.outcome),
             [
               (
                 name, $0.total, $0.parts.map { ($0.title, $0.amount) },
@@ -70,7 +70,7 @@ struct PageCharts {
   /// each of several scenarios.
   private func latencyBreakdown(_ operation: Attribution.Operation) -> WaterfallChart? {
     func breakdown(_ name: BadgedName, _ source: WhySplit) -> DurationBreakdown {
-      let causes = LatencyFactor.allCases.map { ($0.entry.name, $0.time(in: source.mean)) }
+      let causes = LatencyFactor.allCases.map { ($0.name, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), "")
     }
     let isBefore = outcomes.contains { ClientExperience(outcome: $0).isBeforeFaults }

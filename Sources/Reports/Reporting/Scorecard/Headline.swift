@@ -114,7 +114,7 @@ struct Headline {
     let normal = beforeTheFault(
       (latency + others.prefix(max(0, 2 - harms.count))).map(statement.clause))
     if findings.isEmpty, let overload = causes.overloads.first {
-      findings = [VerdictLine(overload)]
+      findings = [VerdictLine(overload.sentence(in: outcomes[0]))]
     }
     guard findings.isEmpty else { return (findings, faults + clients + unharmed + normal) }
     let isDisturbed = outcomes[0].isDisturbed

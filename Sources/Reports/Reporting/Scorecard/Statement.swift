@@ -105,7 +105,7 @@ package struct Statement {
       (
         Claim(
           clause: clause(row, figure, scope(of: row, figure)),
-          reason: causes.reason(for: row, figure), period: figure.period), true
+          reason: reason(for: row, figure), period: figure.period), true
       )
     }
     var known = [first.reason?.cause]
@@ -137,7 +137,7 @@ package struct Statement {
       figure.filter[.load] != nil || isInOtherRegion || figure.period != card.stated(row)?.period
     var claim = Claim(
       clause: clause(own, contrast: " (against \(other))"),
-      reason: hasOwnCause ? causes.reason(for: row, figure) : causes.reason(for: row),
+      reason: hasOwnCause ? reason(for: row, figure) : causes.reason(for: row),
       period: figure.period, namesDesign: namesDesign)
     // The ratio is that of the rounded figures, so that a reader can check it.
     guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,
@@ -178,7 +178,7 @@ package struct Statement {
     else {
       return Claim(
         clause: clause(row, figure, scope(of: row, figure)),
-        reason: causes.reason(for: row, figure),
+        reason: reason(for: row, figure),
         namesDesign: subject(of: row, figure) != nil)
     }
     return Claim(
@@ -191,8 +191,12 @@ package struct Statement {
     Claim(clause: clause(about: outage), reason: reason(for: outage), link: link(to: outage))
   }
 
+  private func reason(for row: ScoreRow, _ figure: ScoreFigure) -> Reason? {
+    causes.diagnosis(for: row, figure).map { Reason($0, in: outcome) }
+  }
+
   private func reason(_ breakdown: Breakdown?) -> Reason? {
-    breakdown.map { Reason($0, in: outcome) }
+    breakdown.map { Reason(Diagnosis($0), in: outcome) }
   }
 
   private func reason(for outage: CallOutage) -> Reason? {
@@ -260,7 +264,7 @@ package struct Statement {
       phrasing.scope.longestOutage = row.text(of: longest)
     }
     let isOutageOrDelay = row.measured == nil && row.unit == .nanoseconds
-    let opening = isOutageOrDelay ? causes.opening(of: figure) : ""
+    let opening = isOutageOrDelay ? causes.occasion(of: figure)?.opening(in: outcome) ?? "" : ""
     let ending =
       row == .dataLoss
       ? ", and two primaries remain at the end of the run"

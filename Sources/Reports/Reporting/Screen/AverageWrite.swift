@@ -53,9 +53,9 @@ struct AverageWrite {
     goals = crossed.map { purposes[$0] }
     isStretched = member != leader || leader != voter
     let names = outcome.regions.map(outcome.withoutProvider)
-    let (layer, omission) = latency.scope(hasTripToAPIServer: client != sender)
+    let layer = latency.layer(hasTripToAPIServer: client != sender)
     subject =
-      "the average \(layer)write from \(names[client])\(omission)"
+      "the average \(layer.prefix)write from \(names[client])\(layer.omission)"
       + (latency.outcome.runs.count < outcome.runs.count ? " with this leader" : "")
     diagram.lanes = stops.distinct.map {
       .init(id: $0, name: names[$0], role: $0 == leader ? "etcd leader" : "", rank: 0)

@@ -108,7 +108,7 @@ package struct FirstScreen {
     return all.first {
       $0.isRecovery && !$0.hasOwnWaits
         || $0.row == .callDowntime && $0.unit == .nanoseconds && $0.gain < $0.total / 2
-    }?.summary ?? ""
+    }?.summary(in: summary.outcomes[0]) ?? ""
   }
 
   /// Whether the verdict begins with a figure that no single wait explains.
@@ -129,7 +129,7 @@ package struct FirstScreen {
       let found = summary.causes[0].allBreakdowns.first(where: { $0.row == .callMedian }),
       found.hasSeveralParts || !summary.table.harms.isEmpty
     else { return "" }
-    return found.summary
+    return found.summary(in: summary.outcomes[0])
   }
 
   /// The first few violations and unmet expectations.

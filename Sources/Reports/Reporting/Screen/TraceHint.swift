@@ -66,7 +66,7 @@ extension MeasuredCauses {
   /// a measured cause, or is not one of reads or writes.
   fileprivate var optionsForUnexplainedRequest: [String]? {
     guard let row = card.harms.first, let figure = card.stated(row), figure.value != nil,
-      reason(for: row)?.cause?.kind.isSymptom ?? (card.firstOutage == nil),
+      diagnosis(for: row)?.cause?.kind.isSymptom ?? (card.firstOutage == nil),
       Overload(ofRequestsIn: outcome) == nil, let request = affectedRequest(row, figure)
     else { return nil }
     let region = request.labels[.region].map {

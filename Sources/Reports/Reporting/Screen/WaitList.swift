@@ -15,6 +15,7 @@ struct WaitList {
   private static let barWidth: Int = 10
 
   private let breakdown: Breakdown
+  private let subject: String
   private let rows: [Row]
   /// The figure in nanoseconds, if the waits are within a fifth of it. Those of a percentile are
   /// the mean of the requests around it.
@@ -24,7 +25,7 @@ struct WaitList {
 
   /// A list that `isComplete` has every wait, and its own total.
   init(_ breakdown: Breakdown, in outcome: Outcome, isComplete: Bool = false) {
-    self.breakdown = breakdown
+    (self.breakdown, subject) = (breakdown, breakdown.subject.text(in: outcome))
     func near(_ value: Int64?, to total: Int64) -> Int64? {
       guard let value, !isComplete, !breakdown.isAverage else { return nil }
       return (value &- total).magnitude <= value / 5 ? value : nil
@@ -63,7 +64,7 @@ struct WaitList {
   var title: String {
     let total = Quantity.duration.plainText(figure ?? breakdown.total)
     let before = usual.map { ", and before \(PlainNumber.duration($0))" } ?? ""
-    return "\(breakdown.subject.capitalizedFirst) \(total)\(before)"
+    return "\(subject.capitalizedFirst) \(total)\(before)"
   }
 
   /// Returns the list. Beneath a sentence that has the total, it needs no title.

@@ -57,7 +57,7 @@ extension SweepReport {
         return nil
       }
       named.append(overload.cause.setting)
-      return "With \(place(of: point)), \(overload.sentence.uncapitalizedFirst)"
+      return "With \(place(of: point)), \(overload.sentence(in: point.outcome).uncapitalizedFirst)"
     }
   }
 

@@ -1,26 +1,24 @@
 import FedsimResults
 
 /// A group of latency components that have the same remedy, such as a closer leader.
-enum LatencyFactor: CaseIterable {
+enum LatencyFactor: CaseIterable, Sendable {
   case replication, leaderTrip, clientTrip, leaderDisk, followerDisk, noLeader, clientWait
   case serving, memberDisk, readBatch, apply, fanOut
 
-  /// The cause's name in tables, and its latency parts.
-  var entry: (name: String, parts: [LatencyPart]) {
+  var parts: [LatencyPart] {
     switch self {
-    case .replication: ("quorum", [.replication])
-    case .leaderTrip: ("trip to leader", [.forwarding, .commitNotice])
-    case .clientTrip:
-      ("trip to member", [.clientLink, .eventLink, .reply])
-    case .leaderDisk: ("leader fsync", [.leaderQueueAndDisk])
-    case .followerDisk: ("follower fsync", [.followerDisk])
-    case .noLeader: ("no leader", [.noLeader])
-    case .clientWait: ("retries", [.clientWait])
-    case .serving: ("member CPU", [.serving])
-    case .memberDisk: ("member disk", [.memberDisk])
-    case .readBatch: ("ReadIndex wait", [.readBatch])
-    case .apply: ("apply", [.apply])
-    case .fanOut: ("watch fan-out", [.fanOut])
+    case .replication: [.replication]
+    case .leaderTrip: [.forwarding, .commitNotice]
+    case .clientTrip: [.clientLink, .eventLink, .reply]
+    case .leaderDisk: [.leaderQueueAndDisk]
+    case .followerDisk: [.followerDisk]
+    case .noLeader: [.noLeader]
+    case .clientWait: [.clientWait]
+    case .serving: [.serving]
+    case .memberDisk: [.memberDisk]
+    case .readBatch: [.readBatch]
+    case .apply: [.apply]
+    case .fanOut: [.fanOut]
     }
   }
 
@@ -32,8 +30,7 @@ enum LatencyFactor: CaseIterable {
   }
 
   /// Returns the sum of this cause's parts in `times`, which is indexed by `LatencyPart`.
-  func time(in times: [Int64]) -> Int64 { entry.parts.reduce(0) { $0 + times[$1.rawValue] } }
-
+  func time(in times: [Int64]) -> Int64 { parts.reduce(0) { $0 + times[$1.rawValue] } }
 }
 
 extension WhySplit {

@@ -25,8 +25,10 @@ struct TimeBreakdownChart {
   }
 
   private func parts(of breakdown: Breakdown, in outcome: Outcome) -> [Line] {
-    guard breakdown.hasOwnWaits else { return breakdown.lines(in: frame) }
-    guard !breakdown.row.isNormal else { return joiningRareDelays(of: breakdown).lines(in: frame) }
+    guard breakdown.hasOwnWaits else { return breakdown.lines(of: outcome, in: frame) }
+    guard !breakdown.row.isNormal else {
+      return joiningRareDelays(of: breakdown).lines(of: outcome, in: frame)
+    }
     let list = WaitList(breakdown, in: outcome, isComplete: true)
     return frame.titleLines(list.title) + list.lines(in: frame)
   }
@@ -37,7 +39,7 @@ struct TimeBreakdownChart {
     func isRare(_ part: Breakdown.Part) -> Bool {
       part.title == part.cause.text && part.amount < breakdown.total / 50
     }
-    let rare = Breakdown.Part("rare delays", .unexplained, breakdown.parts.filter(isRare).sum)
+    let rare = Breakdown.Part(.rareDelays, .unexplained, breakdown.parts.filter(isRare).sum)
     guard rare.amount > 0 else { return breakdown }
     var joined = breakdown
     joined.parts = breakdown.parts.filter { !isRare($0) } + [rare]
@@ -107,7 +109,7 @@ struct TimeBreakdownChart {
         rows.map { $0.map { scale.text($0.meanTotal) } ?? "-" })
       let largest = rows.map { split in
         guard let split, let (cause, time) = LatencyFactor.largestFactor(split) else { return "" }
-        return "\(split.meanPercent(time))% \(cause.entry.name)"
+        return "\(split.meanPercent(time))% \(cause.name)"
       }
       table.add(.text("largest part", gap: 2, priority: index), largest)
     }
@@ -117,7 +119,7 @@ struct TimeBreakdownChart {
 
 extension Breakdown {
   /// Returns a table with a bar for each part. The rounded parts add up to the total.
-  fileprivate func lines(in frame: ReportFrame) -> [Line] {
+  fileprivate func lines(of outcome: Outcome, in frame: ReportFrame) -> [Line] {
     let amounts = parts.map(\.amount)
     let scale = Quantity.duration.scale(for: [total], unit: frame.options.timeUnit)
     let tenths =
@@ -131,7 +133,7 @@ extension Breakdown {
       unit == .nanoseconds ? scale.name : "%", .plain, texts.map { $0.paddedLeft(to: texts.width) },
       amounts
     )
-    return frame.titleLines(title)
+    return frame.titleLines(title(in: outcome))
       + ReportTable(parts: parts.map(\.title), [column], frame).lines(in: frame.options.width)
   }
 }

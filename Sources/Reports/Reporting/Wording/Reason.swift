@@ -1,6 +1,7 @@
 import FedsimDocuments
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 
 /// The end of a sentence that gives the cause of its figure.
 package struct Reason {
@@ -27,6 +28,20 @@ package struct Reason {
     detailed = words
   }
 
+  init(_ diagnosis: Diagnosis, in outcome: Outcome) {
+    switch diagnosis.basis {
+    case .cause(let cause):
+      self.init(cause, in: outcome, degree: diagnosis.degree.adverb, part: diagnosis.portion?.text)
+    case .overload: self.init("because of an overload")
+    case .badVersion: self.init("because the pods of the bad version never become ready")
+    case .faultsInForce(let clauses):
+      self.init("under a fault that has not ended (\(clauses.prefix(2).map(\.self).listed))")
+    case .rollout(let obstacle): self.init("because \(obstacle.clause)")
+    case .abandonedSync: self.init("because Argo CD has used up its retries for the commit")
+    }
+    waits = diagnosis.waits
+  }
+
   init(_ cause: RootCause, in outcome: Outcome, degree: String = "", part: String? = nil) {
     self.cause = cause
     self.degree = degree
@@ -46,28 +61,47 @@ package struct Reason {
     let repeats = cause != nil && cause == previous?.cause && previous?.waits == nil
     return repeats && cause?.kind != .unexplainedTime ? "\(degree)for the same reason" : detailed
   }
-
-  /// Creates the reason that names the main part of `breakdown`.
-  init(_ breakdown: Breakdown, in outcome: Outcome) {
-    let (cause, gain, share) = (breakdown.cause, breakdown.gain, breakdown.share)
-    guard !breakdown.hasOneCause else {
-      self.init(cause, in: outcome)
-      return
-    }
-    // The parts of a latency are those of its mean, which the sentence does not give.
-    let isOutage =
-      breakdown.unit == .nanoseconds && breakdown.row.baseline == nil && !breakdown.row.isNormal
-    let time = Quantity.duration.plainText(gain)
-    self.init(
-      cause, in: outcome, degree: share.part >= share.whole / 2 ? "mainly " : "partly ",
-      part: breakdown.hasLead ? "\(time) beyond the other waits" : isOutage ? "\(time) of it" : nil)
-    if breakdown.hasOwnWaits { waits = breakdown }
-  }
 }
 
 extension Outcome {
   /// Returns the words for the `cause` of a stale answer, such as "because of the partition".
   package func reasonOfStaleAnswer(_ cause: String, about name: String) -> String {
     Reason(causeOfWrongAnswer(cause, service: name), in: self).brief
+  }
+}
+
+extension MeasuredCauses {
+  /// Returns the words that give the main cause of `row`; nil if no cause was measured.
+  package func reason(for row: ScoreRow) -> Reason? {
+    diagnosis(for: row).map { Reason($0, in: outcome) }
+  }
+}
+
+extension Diagnosis.Degree {
+  fileprivate var adverb: String { self == .wholly ? "" : self == .mainly ? "mainly " : "partly " }
+}
+
+extension Diagnosis.Portion {
+  fileprivate var text: String {
+    switch self {
+    case .part(let time): "\(Quantity.duration.plainText(time)) of it"
+    case .lead(let time): "\(Quantity.duration.plainText(time)) beyond the other waits"
+    }
+  }
+}
+
+extension RolloutObstacle {
+  fileprivate var clause: String {
+    switch self {
+    case .badVersion: "its new pods never become ready"
+    case .lostNodes: "it waits for pods on nodes that are lost or cut off"
+    case .unscheduled: "its pods stay Pending, for lack of a node with room or of a scheduler"
+    case .notApplied: "the change does not reach every cluster"
+    case .unconfirmed: "some clusters never report their pods to the hub as ready"
+    case .fault: "a fault is in force until the run ends"
+    case .runEnded: "the run ends first (`duration`)"
+    case .superseded: "a later change of the Deployment replaces it"
+    case .refused: "the Deployment is missing, or exists already"
+    }
   }
 }

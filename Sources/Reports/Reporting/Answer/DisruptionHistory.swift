@@ -1,52 +1,22 @@
-import FedsimDocuments
 import FedsimResults
 import FedsimSimKernel
-import FedsimText
 
-/// Describes the faults and operator steps of a scenario as parts of a sentence.
-struct DisruptionDescription {
+/// Which of the faults and operator steps of a scenario have happened, and how the steps ended.
+struct DisruptionHistory {
   @Indirect var outcome: Outcome
 
-  /// What happened, such as "eu-central-1 is lost for 120 s"; nil if nothing did.
-  var clause: String? {
-    let events = occurredEvents
-    guard let first = events.first else { return nil }
-    let distinct = events.map(eventClause).distinct
-    if events.count == 1 { return distinct[0] + durationClause(first) }
-    switch distinct.count {
-    case 1: return "\(distinct[0]) (\(events.count) times)"
-    case 2...4: return distinct.listed
-    default:
-      return
-        "\(events.count) \(outcome.steps.isEmpty ? "faults" : "faults and steps") happen, "
-        + "and in the first of them \(distinct[0])"
-    }
-  }
-
-  /// The clause for a run that ended before its first fault or step; nil for any other run.
-  var endedEarlyClause: String? {
+  /// The first fault or step, if every run ended before it; otherwise nil.
+  var eventAfterEnd: Outcome.FaultSummary? {
     guard occurredEvents.isEmpty, unfinishedSteps.isEmpty,
       let first = (outcome.faults + outcome.steps).first,
       // The steps of a Deployment have no events in the timeline.
       outcome.runs.allSatisfy({ $0.endTime <= first.start ?? .max })
     else { return nil }
-    return "the run ends before \(eventClause(first))"
+    return first
   }
 
-  /// Returns `event` as a clause, such as "eu-central-1 is lost".
-  private func eventClause(_ event: Outcome.FaultSummary) -> String {
-    event.clause.isEmpty ? "\"\(event.text)\" happens" : outcome.withoutProvider(event.clause)
-  }
-
-  /// Returns " for 120 s" or " for the rest of the run"; empty for an event without a duration.
-  private func durationClause(_ event: Outcome.FaultSummary) -> String {
-    guard let start = event.start, let end = event.end, end > start else { return "" }
-    return end >= outcome.duration
-      ? " for the rest of the run" : " for \(Quantity.duration.plainText(end - start))"
-  }
-
-  /// A sentence for each step that failed or was still in progress at the end.
-  var unfinishedSteps: [String] {
+  /// Each step that failed or was still in progress at the end.
+  var unfinishedSteps: [Remark] {
     var failures: [(text: String, reason: String)] = []
     var pending: [String] = []
     for step in outcome.steps
@@ -59,8 +29,7 @@ struct DisruptionDescription {
         pending.append(step.text)
       }
     }
-    return failures.map { "The step \"\($0.text)\" fails (\($0.reason))." }
-      + pending.map { "The step \"\($0)\" does not finish." }
+    return failures.map(Remark.failedStep) + pending.map(Remark.unfinishedStep)
   }
 
   private func eventCount(
@@ -77,7 +46,7 @@ struct DisruptionDescription {
   }
 
   /// The faults and steps that started in any run, in order of time.
-  private var occurredEvents: [Outcome.FaultSummary] {
+  var occurredEvents: [Outcome.FaultSummary] {
     let starts = outcome.runs.flatMap(\.timeline).filter { $0.kind == .faultStarted }
     let started = Set(starts.map(\.fault))
     let faults = outcome.faults.enumerated().filter { started.contains($0.offset) }
