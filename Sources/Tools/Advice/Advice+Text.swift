@@ -130,7 +130,7 @@ extension Outcome {
   /// The settings behind the poor figures, from which advice starts.
   package var recordedWaits: [RecordedWait] {
     let causes = MeasuredCauses(self, Scorecard(self))
-    let (card, statement) = (causes.card, Statement(causes: causes, provider: ""))
+    let (card, findings) = (causes.card, DesignFindings(causes))
     func wait(_ cause: RootCause?, _ row: ScoreRow, _ role: RecordedWait.Role) -> [RecordedWait] {
       guard let cause, let setting = cause.setting else { return [] }
       return (cause.services.isEmpty ? [""] : cause.services).map {
@@ -139,7 +139,7 @@ extension Outcome {
     }
     let overloads = [Overload(ofRequestsIn: self), Overload(ofChangesIn: self)].map(\.?.cause)
     let named = Advice.concerns(of: card).flatMap { row in
-      (statement.claims(about: row).map(\.reason?.cause) + overloads).flatMap {
+      (findings.all(in: row).map(\.cause) + overloads).flatMap {
         wait($0, row, .named)
       }
     }

@@ -7,7 +7,7 @@ import FedsimScorecards
 struct PlanScreen {
   /// The blocks that say what each design is.
   var designs: [ReportBlock]
-  var table: ScorecardTable
+  var table: ScorecardLayout
   /// The indexes of the designs whose scorecards a terminal shows by default.
   var featured: [Int]
   var verdict: [String]
@@ -39,9 +39,9 @@ struct PlanScreen {
       return section
     }
     // A terminal has room for three designs side by side.
-    let size = frame.format == .terminal ? 3 : table.cards.count
-    let tables = stride(from: 0, to: table.cards.count, by: size).flatMap {
-      table.restricted(to: Array(table.cards.indices[$0...].prefix(size))).blocks(in: frame)
+    let size = frame.format == .terminal ? 3 : table.scores.cards.count
+    let tables = stride(from: 0, to: table.scores.cards.count, by: size).flatMap {
+      table.restricted(to: Array(table.scores.cards.indices[$0...].prefix(size))).blocks(in: frame)
     }
     return [
       ReportSection(in: [.markdown], paragraphs), ReportSection("Scorecard", designs + tables),
@@ -56,13 +56,13 @@ struct PlanScreen {
     let (table, limit) = (
       table.restricted(to: featured), max(FirstScreen.maxLines, frame.height - 2)
     )
-    func blocks(_ detail: ScorecardTable.Detail, _ paragraphs: Int) -> [ReportBlock] {
+    func blocks(_ detail: ScorecardLayout.Detail, _ paragraphs: Int) -> [ReportBlock] {
       designs + table.blocks(detail, in: frame) + [
         .group(ReportBlock.paragraphs(Array(verdict.prefix(paragraphs))))
       ]
     }
     let forms =
-      ScorecardTable.Detail.allCases.map { ($0, verdict.count) }
+      ScorecardLayout.Detail.allCases.map { ($0, verdict.count) }
       + (1..<max(1, verdict.count)).reversed().map { (.harms, $0) }
     let longest = forms.lazy.map(blocks).first { frame.height(of: $0) + Self.closingLines <= limit }
     let words = ReportBlock.group(ReportBlock.paragraphs(verdict))
@@ -76,11 +76,13 @@ extension [String] {
   var wordCount: Int { reduce(0) { $0 + $1.split(separator: " ").count } }
 }
 
-extension ScorecardTable {
+extension ScorecardLayout {
   /// Returns the table of the designs at `indexes`.
-  func restricted(to indexes: [Int]) -> ScorecardTable {
+  func restricted(to indexes: [Int]) -> ScorecardLayout {
     var table = self
-    (table.cards, table.names) = (indexes.map { cards[$0] }, indexes.map { names[$0] })
+    (table.scores.cards, table.names) = (
+      indexes.map { scores.cards[$0] }, indexes.map { names[$0] }
+    )
     return table
   }
 }

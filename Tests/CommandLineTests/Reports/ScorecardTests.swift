@@ -73,7 +73,7 @@ final class ScorecardTests: XCTestCase {
   /// Checks the first screen, and that the whole scorecard has a row for each kind of failure.
   private func checkHarms(of outcomes: [Outcome], _ context: String) throws {
     try ScreenRules.check(outcomes, context)
-    let shown = ScorecardTable(outcomes).rows(.all)
+    let shown = ReportSummary(outcomes).layout.rows(.all)
     for outcome in outcomes {
       let isKubernetes = outcome.hasData(.nodesTotal)
       let rows: [(Metric, ScoreRow)] = [

@@ -80,7 +80,8 @@ final class ScreenContentTests: XCTestCase {
     }
     for (members, lanes) in zip([Self.stretched, hub] + local, [3, 2, 2, 2]) {
       let run = try outcome(members + "load: [{ from: c, arrivals: { fixed: 5/s } }]")
-      let diagram = try XCTUnwrap(AverageWrite(run, Scorecard(run)), members).diagram
+      let route = try XCTUnwrap(WriteRoute(run, Scorecard(run)), members)
+      let diagram = AverageWrite(route, in: run).diagram
       let mean = try XCTUnwrap(run.value(.writeLatency, .mean).merged)
       XCTAssertEqual(diagram.lanes.count, lanes, members)
       XCTAssertEqual(try XCTUnwrap(diagram.steps.last).end, mean, accuracy: mean / 20, members)
@@ -109,7 +110,7 @@ final class ScreenContentTests: XCTestCase {
     let fault = "faults: [{ at: 8s, kind: endpoints, service: shop, group: a, ready: 1 }]"
     let run = try outcome(Self.federated + Self.writes + fault)
     try expect([run], #"discovery after an export, longest: [56]\d ms"#, "write write sync sync")
-    XCTAssertNil(AverageWrite(run, Scorecard(run)))
+    XCTAssertNil(WriteRoute(run, Scorecard(run)))
   }
 
   func testFailedCallsAreNoOutageOfEtcd() throws {

@@ -12,6 +12,10 @@ struct Diagnosis {
     case rollout(RolloutObstacle)
     /// Argo CD has used up its retries for a commit.
     case abandonedSync
+    /// A write is slower than in another design, whose members share a region.
+    case stretchedRaft
+    /// It is slower because of these round trips.
+    case trips([WriteRoute.Trip])
   }
 
   enum Degree { case wholly, mainly, partly }

@@ -56,7 +56,7 @@ package struct OutageAccount {
       guard let kind = Harm.Kind(rawValue: row.rawValue), let worst = card[row] else { continue }
       let calls = row == .callDowntime ? [card.mainCallOutage, card.longestCallOutage] : []
       let claims = calls.compactMap(\.self).distinct.map {
-        ($0.downtime, statement.claim(about: $0))
+        ($0.downtime, statement.claim(for: DesignFindings(causes).finding(about: $0)))
       }
       for (figure, claim) in claims.isEmpty ? [(worst, statement.claims(about: row)[0])] : claims {
         let record = outcome.runs[0].downtime(behind: figure)

@@ -103,7 +103,7 @@ struct ScenarioPage {
       ReportBlock.paragraphs([outcomes[0].question]) + summary.verdict().blocks
       + ReportBlock.paragraphs(summary.assumptions)
     let expectations = ExpectationTable(outcomes: outcomes, judgements: judgements, frame: frame)
-    return opening + summary.table.blocks(in: frame) + ReportBlock.paragraphs(summary.warnings)
+    return opening + summary.layout.blocks(in: frame) + ReportBlock.paragraphs(summary.warnings)
       + violations + publishedClaim + expectations.blocks
   }
 

@@ -59,6 +59,8 @@ package struct ReportSummary {
     return (ranked, zip(remaining, ranked.cards).map(MeasuredCauses.init))
   }
 
+  var layout: ScorecardLayout { ScorecardLayout(table, of: outcomes) }
+
   /// Returns the whole verdict, or with `isBrief` that of the first screen.
   func verdict(isBrief: Bool = false) -> Conclusion {
     let all = causes.enumerated().map { index, causes in

@@ -77,7 +77,7 @@ package struct ScenarioReport: Exportable {
       ReportSection(
         in: [.markdown], markdownOpening(FirstScreen(self, summary, frame))),
       ReportSection(in: [.html], page.violations),
-      ReportSection("Scorecard", in: [.markdown, .html], summary.table.blocks(in: frame) + notes),
+      ReportSection("Scorecard", in: [.markdown, .html], summary.layout.blocks(in: frame) + notes),
     ]
     let discovery = ReportSection(
       "Service discovery", in: [.html], ServiceChart(summary, frame).pageBlocks)
@@ -137,7 +137,7 @@ package struct ScenarioReport: Exportable {
     return switch kind {
     case .latency: [.lines(LatencyOverview(summary: summary, charts: charts).lines())]
     case .answer:
-      summary.table.blocks(in: frame) + [
+      summary.layout.blocks(in: frame) + [
         .group(TableByRegion(summary, width: frame.width).blocks(in: frame, rowLimit: nil))
       ]
     case .table where isComparison:

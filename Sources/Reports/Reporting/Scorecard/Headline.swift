@@ -62,21 +62,16 @@ struct Headline {
     outcomes.count == 1 && table.harms.first?.isLag != false ? outcomes[0].evictionBesideLag : nil
   }
 
-  /// Whether etcd's clients have a downtime, but most of their failed requests lie outside it.
-  private var failsBesideDowntime: Bool {
-    table.harms.contains(.apiDowntime) && table.cards[0][.apiDowntime]?.metric == .kindDowntime
-      && !causes[0].isOutageOfKeepalives && !causes[0].areFailuresDueToOutage
-  }
-
   private var single: ([VerdictLine], [String]) {
     let (card, causes) = (table.cards[0], causes[0])
+    let found = DesignFindings(causes)
     let statement = Statement(causes: causes, provider: table.provider)
-    let harms = table.harms.filter { !statement.isPartOfAnother($0) }
+    let harms = table.harms.filter { !found.isPartOfAnother($0) }
     let latency = [table.leadingLatency].compactMap(\.self).filter {
       !harms.contains($0) && card[$0]?.value != 0
     }
     // A second figure of the same failure comes after the first figures of other failures.
-    let ownFailures: [ScoreRow] = failsBesideDowntime ? [.requestsFailedInFault] : []
+    let ownFailures: [ScoreRow] = causes.failsBesideDowntime ? [.requestsFailedInFault] : []
     let repeated = harms.filter {
       $0.declaration.main.map(harms.contains) == true && !ownFailures.contains($0)
     }
@@ -112,7 +107,7 @@ struct Headline {
       card[$0]?.value ?? 0 > 0 && !harms.contains($0) && !latency.contains($0)
     }
     let normal = beforeTheFault(
-      (latency + others.prefix(max(0, 2 - harms.count))).map(statement.clause))
+      (latency + others.prefix(max(0, 2 - harms.count))).map(found.stated).map(statement.clause))
     if findings.isEmpty, let overload = causes.overloads.first {
       findings = [VerdictLine(overload.sentence(in: outcomes[0]))]
     }
@@ -148,22 +143,17 @@ struct Headline {
   var unharmed: [String] { objects.calm + (objects.harms.isEmpty ? unharmedLoads : []) }
 
   private var unharmedLoads: [String] {
-    let rows: [ScoreRow] = [.callsFailed, .requestsFailed, .callDowntime, .apiDowntime]
-    let figures = rows.map { row in table.cards.compactMap { $0[row]?.value } }
-    guard figures[0].allSatisfy({ $0 == 0 }),
-      ![.requestsPending, .emptyLookups].contains(where: table.harms.contains)
-    else {
-      return []
-    }
-    if outcomes.contains(where: { $0.total(.resolveEmpty) > 0 }) {
-      return ["the lookups before a service's first export find no endpoint"]
-    }
     let scope = table.cards.count > 1 ? " in any of the designs" : ""
-    if figures[0].count == table.cards.count { return ["none of the users' calls fails\(scope)"] }
-    let target = table.cards.allSatisfy(\.lostClusters.isEmpty) ? "" : " to a remaining cluster"
-    let origin = omitsLostClients ? " from a remaining region" : ""
-    return figures[1].count == table.cards.count && figures.joined().allSatisfy { $0 == 0 }
-      ? ["no request\(origin)\(target) fails\(scope)"] : []
+    switch table.unharmedWork(of: outcomes) {
+    case nil: return []
+    case .lookupsAfterExport:
+      return ["the lookups before a service's first export find no endpoint"]
+    case .calls: return ["none of the users' calls fails\(scope)"]
+    case .requests(let hasLostClusters):
+      let target = hasLostClusters ? " to a remaining cluster" : ""
+      let origin = omitsLostClients ? " from a remaining region" : ""
+      return ["no request\(origin)\(target) fails\(scope)"]
+    }
   }
 
   /// A clause on the faults that all designs share, or one for each design.

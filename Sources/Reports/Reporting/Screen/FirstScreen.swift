@@ -88,7 +88,8 @@ package struct FirstScreen {
       $0.card[.writeMedian]?.value ?? 0 > $1.card[.writeMedian]?.value ?? 0
     }
     for column in slowest {
-      guard let path = AverageWrite(column.outcome, column.card) else { continue }
+      guard let route = WriteRoute(column.outcome, column.card) else { continue }
+      let path = AverageWrite(route, in: column.outcome)
       let period =
         column.outcome.isDisturbed ? " \(PeriodWords(column.outcome).label(of: .normal))" : ""
       let isAsSlowAsOthers = report.isComparison && summary.table.lowest(in: .writeMedian).isEmpty

@@ -48,7 +48,7 @@ struct SweepFigures {
   }
 
   private func table(_ indexes: [Int]) -> ScorecardTable {
-    ScorecardTable(cards: indexes.map { cards[$0] }, names: [], provider: "")
+    ScorecardTable(cards: indexes.map { cards[$0] }, provider: "")
   }
 
   private var variesDistance: Bool {

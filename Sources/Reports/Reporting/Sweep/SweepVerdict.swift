@@ -195,7 +195,7 @@ struct SweepVerdict {
         ? "other regions see a change \(count) later" : "\(subject(of: column)) includes \(count)"
     }
     let point = index(of: rows[last])
-    let goals = AverageWrite(points[point].outcome, cards[point])?.goals ?? []
+    let goals = WriteRoute(points[point].outcome, cards[point])?.trips.map(\.goal) ?? []
     let isExplained =
       measured.quantity == .write && abs(Double(goals.count) - slope) < 0.3 && !goals.isEmpty
     return "each \(measured.quantity.noun) costs \(count)"
@@ -282,7 +282,7 @@ struct SweepVerdict {
   private func outlook(of curve: Curve) -> String? {
     guard roundTrips(at: curve.rows) != nil, let last = curve.rows.last else { return nil }
     let point = index(of: last)
-    guard AverageWrite(points[point].outcome, cards[point])?.isStretched == true else { return nil }
+    guard WriteRoute(points[point].outcome, cards[point])?.isStretched == true else { return nil }
     return "etcd's elections still settle at \(place(last))"
   }
 }

@@ -38,6 +38,10 @@ package struct Reason {
       self.init("under a fault that has not ended (\(clauses.prefix(2).map(\.self).listed))")
     case .rollout(let obstacle): self.init("because \(obstacle.clause)")
     case .abandonedSync: self.init("because Argo CD has used up its retries for the commit")
+    case .stretchedRaft: self.init("because Raft's messages cross regions")
+    case .trips(let trips):
+      self.init(
+        "because of the round trip\(trips.count > 1 ? "s" : "") \(trips.map(\.goal).listed)")
     }
     waits = diagnosis.waits
   }
@@ -102,6 +106,19 @@ extension RolloutObstacle {
     case .runEnded: "the run ends first (`duration`)"
     case .superseded: "a later change of the Deployment replaces it"
     case .refused: "the Deployment is missing, or exists already"
+    }
+  }
+}
+
+extension WriteRoute.Trip {
+  /// The words that follow "the round trip".
+  var goal: String {
+    switch self {
+    case .apiServer: "to an API server"
+    case .member: "to an etcd member"
+    case .otherCluster: "to another cluster"
+    case .leader: "to the etcd leader"
+    case .quorum: "for a Raft quorum"
     }
   }
 }

@@ -22,13 +22,12 @@ package struct TopologyReport: Exportable, Sendable {
   package var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
 
   package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
-    var table = ScorecardTable(
-      cards: layouts.map(\.scorecard), names: layouts.map { badgedName($0.name, $0) },
-      provider: outcomes.flatMap(\.regions).commonProvider, failureTitle: "In the worst outage",
-      isComparable: (true, true))
-    if request.prices.member == 0, request.prices.cluster == 0 {
-      table.isCostOfTraffic = true
-    }
+    let scores = ScorecardTable(
+      cards: layouts.map(\.scorecard), provider: outcomes.flatMap(\.regions).commonProvider,
+      isComparable: (true, true),
+      isCostOfTraffic: request.prices.member == 0 && request.prices.cluster == 0)
+    let table = ScorecardLayout(
+      scores, names: layouts.map { badgedName($0.name, $0) }, failureTitle: "In the worst outage")
     let featured = layouts.indices.filter {
       $0 == 0 || layouts[$0].topology == runnerUp?.topology
         || layouts[$0].topology.shape == .current

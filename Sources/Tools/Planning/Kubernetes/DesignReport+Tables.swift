@@ -21,12 +21,14 @@ extension DesignReport {
   ]
 
   /// Every row of every design.
-  var wholeTable: ScorecardTable {
-    ScorecardTable(
-      cards: designs.map(\.card), names: designs.map(name),
+  var wholeTable: ScorecardLayout {
+    let scores = ScorecardTable(
+      cards: designs.map(\.card),
       provider: designs.flatMap(\.trials[0].outcome.regions).commonProvider,
-      failureTitle: "Worst trial (\(time(request.outage.nanoseconds)) outage)",
       isComparable: (true, designs.allSatisfy(\.isWhole)))
+    return ScorecardLayout(
+      scores, names: designs.map(name),
+      failureTitle: "Worst trial (\(time(request.outage.nanoseconds)) outage)")
   }
 
   /// Returns the legend of `shown`, and the table of the rows that decide between them.
