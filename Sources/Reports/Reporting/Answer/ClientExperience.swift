@@ -19,7 +19,6 @@ struct ClientExperience {
     var labels: Labels {
       Labels([.init(.region, region)] + (cluster.map { [.init(.cluster, $0)] } ?? []))
     }
-    var name: String { region + (cluster.map { " (cluster \($0))" } ?? "") }
   }
 
   @Indirect var outcome: Outcome
@@ -60,11 +59,6 @@ struct ClientExperience {
 
   /// Whether baseline latencies are those before the first fault.
   var isBeforeFaults: Bool { hasFaults && hasNormalDay }
-
-  /// Returns " from" and the region of `users`, or nothing if there are no other clients.
-  func regionSuffix(_ users: ClientGroup) -> String {
-    self.users.count > 1 ? " from \(outcome.withoutProvider(users.name))" : ""
-  }
 
   /// Returns the lowest and the highest baseline latency of any region; nil without data.
   func baselineLatencyRange(of kind: RequestKind, _ value: (LatencyQuantiles) -> Int64 = \.median)
@@ -119,5 +113,4 @@ struct ClientExperience {
   func count(_ metric: Metric, of users: ClientGroup? = nil) -> Int64 {
     outcome.total(metric, filter: users?.labels ?? .none)
   }
-
 }

@@ -1,38 +1,21 @@
-import FedsimDocuments
 import FedsimResults
-import FedsimScorecards
 import FedsimSimKernel
 import FedsimStatistics
-import FedsimText
 
 // What a run has counted that is no harm by itself, but that people ask about.
 extension Outcome {
-  /// A clause on the cluster whose leader changes most often; nil unless one does so twice.
-  var repeatedLeaderChanges: String? {
+  /// The number of leader changes in the cluster that has most, and its role if it is one of
+  /// several; nil unless a leader changes twice.
+  var mostLeaderChanges: (cluster: ClusterRole?, count: Int64)? {
     guard let most = wholeRunRecords(.leaderChanges).max(by: { $0.scalar < $1.scalar }),
       most.scalar > 1
     else { return nil }
-    let owner = clusters.count == 1 ? "etcd" : role(ofCluster: most.labels[.cluster] ?? "").noun
-    let limit = runs.count > 1 ? "up to " : ""
-    let times = most.scalar == 2 ? "twice" : "\(most.scalar.grouped) times"
-    return "the leader of \(owner) changes \(limit)\(times)"
+    return (clusters.count == 1 ? nil : role(ofCluster: most.labels[.cluster] ?? ""), most.scalar)
   }
 
-  /// A clause on the time that the lag leaves out; nil unless a hub has taken objects away from an
-  /// evicted cluster.
-  var evictionBesideLag: String? {
-    let names = labelValues(.cluster, of: .evictedCopies)
-    guard let first = names.first else { return nil }
-    let listed =
-      names.count == 1
-      ? role(ofCluster: first).noun : "the clusters \(names.map(withoutProvider).listed)"
-    let place = names.count > 3 ? "\(names.count) clusters" : listed
-    return "the hub evicts objects from \(place), and their absence there does not count as lag"
-  }
-
-  /// A clause on the region and service with the largest share of calls that are served in other
-  /// regions; nil if that is below 1%.
-  var callsLeavingRegion: String? {
+  /// The region and service with the largest share of calls that are served in other regions; nil
+  /// if that is below 1%.
+  var mostRemoteCalls: CallFlow? {
     let records = wholeRunRecords(.callsServedIn)
     let callers = records.map { [$0.labels[.region] ?? "", $0.labels[.service] ?? ""] }.distinct
     let flows = callers.map { caller in
@@ -42,37 +25,15 @@ extension Outcome {
           $0.labels[.region] == caller[0] && $0.labels[.service] == caller[1]
         })
     }
-    guard let flow = flows.max(by: { $0.remoteShare < $1.remoteShare }), flow.remoteShare >= 10_000
-    else { return nil }
-    let share = flow.isAllRemote ? "all" : PlainNumber.share(flow.remoteShare)
-    let targets = flow.remoteRegions.map(withoutProvider)
-    let place = targets.count > 3 ? "\(targets.count) other regions" : targets.listed
-    let period = isDisturbed ? "\(PeriodWords(self).before), " : ""
-    return "\(period)\(share) of the calls to \(flow.service) from \(withoutProvider(flow.region)) "
-      + "go to \(place)\(reason(for: flow).map { ", \($0)" } ?? "")"
-  }
-
-  private func reason(for flow: CallFlow) -> String? {
-    func balancing(by setting: Setting) -> String {
-      return Reason(RootCause(.setting(setting), key: setting, of: flow.service), in: self)
-        .detailed
-    }
-    return switch flow.reason {
-    case .pinned: "because their load asks for that (`load.endpointCluster`)"
-    case .noEndpoint: "because it has no endpoint in \(withoutProvider(flow.region))"
-    case .primary: "where its primary is"
-    case .endpointChoice: balancing(by: .endpointChoice)
-    case .routing: balancing(by: .routing)
-    case nil: nil
-    }
+    return flows.filter { $0.remoteShare >= 10_000 }.max { $0.remoteShare < $1.remoteShare }
   }
 }
 
 /// The calls from one region to one service, by the region that has served them.
-private struct CallFlow {
+struct CallFlow {
   let region: String
   let service: String
-  let records: [MetricRecord]
+  fileprivate let records: [MetricRecord]
 
   private var remote: [MetricRecord] { records.filter { $0.labels[.to] != region } }
   var isAllRemote: Bool { remote.count == records.count }
@@ -81,6 +42,13 @@ private struct CallFlow {
   var reason: RemoteCallReason? {
     remote.max { $0.scalar < $1.scalar }?.labels[.kind].flatMap(RemoteCallReason.init)
   }
+  /// The load balancing that sends most of those calls away; nil if they have another reason.
+  var balancing: RootCause? {
+    guard reason == .endpointChoice || reason == .routing else { return nil }
+    let setting: Setting = reason == .routing ? .routing : .endpointChoice
+    return RootCause(.setting(setting), key: setting, of: service)
+  }
+
   var remoteShare: Int64 {
     partsPerMillion(
       remote.reduce(0) { $0 &+ $1.scalar }, of: max(1, records.reduce(0) { $0 &+ $1.scalar }))

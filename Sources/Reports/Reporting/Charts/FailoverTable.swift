@@ -29,3 +29,24 @@ struct FailoverTable {
     return table
   }
 }
+
+extension FailoverStage {
+  /// The label of a table row with the time until this stage.
+  var title: String { "\(texts.label) after" }
+
+  /// A short label, and the stage's event as a clause that follows "time from the fault until".
+  var texts: (label: String, event: String) {
+    switch self {
+    case .detected: ("failure detected", "the hub marks the cluster NotReady")
+    case .evicted: ("workloads evicted", "the hub evicts its workloads")
+    case .placed: ("rescheduled", "the hub reschedules them")
+    case .shown: ("Work delivered", "the new cluster has the Work object")
+    case .started: ("new pod ready", "a pod is ready in the new cluster")
+    case .published: ("endpoint published", "other clusters know the new endpoint")
+    case .found: ("endpoint resolved", "a lookup returns the new endpoint")
+    case .reached: ("first call served", "a call to the new endpoint succeeds")
+    case .returned: ("failback", "the workload has failed back")
+    case .mistaken: ("false detection", "the hub marks a healthy cluster NotReady")
+    }
+  }
+}

@@ -11,7 +11,7 @@ extension [Outcome] {
   var haveSameFaults: Bool {
     if let written = common(\.writtenFaults), written != nil { return true }
     return allSatisfy { $0.faultSignature != nil }
-      ? common(\.faultSignature) != nil : common { $0.faults.map(\.textWithTimes) } != nil
+      ? common(\.faultSignature) != nil : common { $0.faults.map(\.schedule) } != nil
   }
 
   /// Whether one row of a chart can show the faults and steps of all scenarios.
@@ -34,5 +34,12 @@ extension Outcome {
     }
     let faults = root["faults"].map { $0.elements ?? [$0] } ?? []
     return (faults + mishaps).map { $0.text(.file) }.sorted()
+  }
+}
+
+extension Outcome.FaultSummary {
+  /// The fault with only its text, its start, and its end if it lasts for some time.
+  fileprivate var schedule: Self {
+    Self(text: text, start: start, end: end ?? 0 > start ?? .max ? end : nil)
   }
 }

@@ -121,8 +121,6 @@ extension ObjectRun {
 }
 
 extension ObjectHistory.Request {
-  var showsHarm: Bool { error != nil || condition == .stale || lostTo != nil }
-
   /// The value that wins over this put, as the object of a sentence; nil if it has not lost.
   var winnerText: String? { lostTo.map { $0 == ObjectHistory.absent ? "a deletion" : $0 } }
 

@@ -35,7 +35,7 @@ package struct ReportSummary {
     let failed = outcomes.enumerated().map { $1.failedRun(judgements.dropFirst($0).first) }
     shownRuns = zip(failed, ranked?.table.cards ?? table.cards).map { $0 ?? $1.typicalRun }
     showsFailedSeed = failed.contains { $0 != nil }
-    objects = ObjectRun.all(outcomes, judgements, shown: shownRuns)
+    objects = ObjectRun.all(outcomes, judgements, shown: shownRuns, names: outcomes.shortNames)
     headline = Headline(
       ranked?.table ?? table, ranked?.causes ?? causes, ObjectFindings(runs: objects),
       omitsLostClients: ranked != nil)
@@ -116,11 +116,7 @@ package struct ReportSummary {
     let general: [String] = samplingWarnings + dilution
     guard facts.count == outcomes.count else { return general }
     let first = facts[0]
-    let hasBacklog =
-      facts.count == 1
-      && (first.count(.operationsPending) > first.count(.operationsOffered) / 20
-        || first.count(.changesPending) > first.count(.changesMade) / 20
-        || [.changesLost, .leasesPending].contains { first.count($0) > 0 })
+    let hasBacklog = facts.count == 1 && first.hasBacklog
     let older =
       facts.count > 1 && !facts.allSatisfy(\.isOlder)
       ? zip(facts, outcomes.shortNames).filter(\.0.isOlder).map(\.1) : []

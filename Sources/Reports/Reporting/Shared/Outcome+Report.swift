@@ -46,42 +46,6 @@ extension Outcome {
     return homes.count > 1 ? "stretched cluster" : "single-region cluster"
   }
 
-  /// Whether a client read what another cluster or member had written, so that it could be stale.
-  var measuresStaleness: Bool {
-    hasData(.staleness)
-      && (!hasFederation
-        || wholeRunRecords(.staleness).contains { $0.labels[.from] != $0.labels[.to] })
-  }
-
-  /// Whether a fault or an operator step disturbed any run.
-  var isDisturbed: Bool { runs.contains { !$0.disturbances.isEmpty } }
-
-  /// Returns the index of the region with the longest name that `member` starts with, if any.
-  func regionIndex(ofMember member: String) -> Int? {
-    let names = regions.map { $0.split(separator: ":").last.map(String.init) ?? $0 }
-    return regions.indices.filter { !names[$0].isEmpty && member.hasPrefix(names[$0]) }
-      .max { names[$0].count < names[$1].count }
-  }
-
-  /// Returns the service whose calls `figure` measures; nil if it does not tell services apart.
-  func service(of figure: ScoreFigure) -> String? {
-    figure.filter[.load].flatMap { configuration.load($0).service }
-  }
-
-  /// Returns the sum of a scalar metric over all runs.
-  func total(_ metric: Metric, filter: Labels = .none, phase: RunPhase? = nil) -> Int64 {
-    value(metric, .value, filter: filter, phase: phase).present.reduce(0, +)
-  }
-
-  /// Returns the time in `run` at which the warm-up ended, in nanoseconds.
-  func measurementStart(of run: SeedResult) -> Int64 { run.measuredFrom ?? warmup }
-
-  /// Returns the index of the worst run of the first failed expectation; nil if none has failed.
-  func failedRun(_ judgement: Judgement?) -> Int? {
-    let worst = judgement?.items.first { $0.verdict == .failed && $0.worstSeed != nil }?.worstSeed
-    return runs.firstIndex { $0.seed == worst }
-  }
-
   /// Returns the run that charts over time show: that of a failed expectation, or a typical one.
   func chartedRun(_ judgement: Judgement?) -> SeedResult? {
     runs.count > 1 ? runs[failedRun(judgement) ?? Scorecard(self).typicalRun] : runs.first
@@ -181,12 +145,6 @@ extension SeedResult {
 }
 
 extension MetricRecord {
-  /// The value of a scalar record; 0 for a distribution.
-  var scalar: Int64 { if case .scalar(let value) = value { value } else { 0 } }
-
-  /// The samples of a distribution; nil for a scalar record.
-  var samples: Histogram? { if case .distribution(let samples) = value { samples } else { nil } }
-
   /// The value of a scalar record, or every statistic of a distribution.
   var statistics: [(statistic: Statistic, value: Int64?)] {
     guard let samples else { return [(.value, scalar)] }
@@ -195,9 +153,6 @@ extension MetricRecord {
 }
 
 extension Labels {
-  /// Creates a filter for a single label.
-  package init(_ name: LabelName, _ value: String) { self.init([Pair(name, value)]) }
-
   /// Each label as "name=value".
   var assignments: [String] { pairs.map { "\($0.name.rawValue)=\($0.value)" } }
 }

@@ -19,8 +19,8 @@ struct WhySplit {
   var leaderChanged = false
   /// The region without the provider that all regions have in common.
   var shortRegion: String = ""
-  /// `shortRegion`, followed by the cluster if the regions alone do not identify the splits.
-  var label: String = ""
+  /// Whether the regions alone do not identify the splits of the outcome.
+  var needsClusterName: Bool = false
 
   var meanTotal: Int64 { mean.reduce(0, +) }
 
@@ -48,7 +48,7 @@ struct WhySplit {
       }
       split.leaderChanged = outcome.total(.leaderChanges, filter: Labels(.cluster, key[0])) > 0
       split.shortRegion = String(key[1].dropFirst(outcome.regions.commonProvider.count))
-      split.label = split.shortRegion + (namesClusters ? " (cluster \(key[0]))" : "")
+      split.needsClusterName = namesClusters
       return split
     }
   }
@@ -56,7 +56,7 @@ struct WhySplit {
   /// All operations of that kind together; nil when there were none.
   static func whole(of outcome: Outcome, _ operation: Attribution.Operation) -> WhySplit? {
     let found = outcome.runs.flatMap { attributions(in: $0, operation, .normal) }
-    return merged(found, cluster: outcome.name, region: "all regions")
+    return merged(found, cluster: outcome.name, region: "")
   }
 
   /// A run without normal time has no day to tell apart from its faults.
@@ -122,28 +122,5 @@ struct WhySplit {
       ($0.value, $1.key) > ($1.value, $0.key)
     }
     .map { Attribution.Decider(member: $0, shareInPartsPerMillion: $1) }
-  }
-}
-
-extension LatencyPart {
-  /// As a row of the table says it.
-  var title: String {
-    switch self {
-    case .clientWait: "retries, reconnects"
-    case .clientLink: "client to member"
-    case .serving: "member CPU"
-    case .noLeader: "no leader known"
-    case .memberDisk: "member disk"
-    case .readBatch: "previous ReadIndex"
-    case .forwarding: "forward to leader"
-    case .leaderQueueAndDisk: "leader queue, fsync"
-    case .replication: "quorum round trip"
-    case .followerDisk: "follower fsync"
-    case .commitNotice: "commit notification"
-    case .apply: "apply"
-    case .fanOut: "watch fan-out"
-    case .eventLink: "member to watcher"
-    case .reply: "response"
-    }
   }
 }

@@ -1,3 +1,5 @@
+import FedsimResults
+
 extension LatencyFactor {
   /// The name in tables.
   var name: String {
@@ -34,4 +36,32 @@ extension LatencyFactor {
     case .fanOut: "the member's CPU, which encodes each event for every watcher"
     }
   }
+}
+
+extension LatencyPart {
+  /// As a row of the table says it.
+  var title: String {
+    switch self {
+    case .clientWait: "retries, reconnects"
+    case .clientLink: "client to member"
+    case .serving: "member CPU"
+    case .noLeader: "no leader known"
+    case .memberDisk: "member disk"
+    case .readBatch: "previous ReadIndex"
+    case .forwarding: "forward to leader"
+    case .leaderQueueAndDisk: "leader queue, fsync"
+    case .replication: "quorum round trip"
+    case .followerDisk: "follower fsync"
+    case .commitNotice: "commit notification"
+    case .apply: "apply"
+    case .fanOut: "watch fan-out"
+    case .eventLink: "member to watcher"
+    case .reply: "response"
+    }
+  }
+}
+
+extension WhySplit {
+  /// The region, followed by the cluster if the regions alone do not identify the splits.
+  var label: String { shortRegion + (needsClusterName ? " (cluster \(cluster))" : "") }
 }

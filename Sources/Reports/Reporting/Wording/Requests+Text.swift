@@ -15,3 +15,18 @@ extension Attribution.Operation {
     }
   }
 }
+
+extension RequestKind {
+  /// The name of the request in sentences and tables.
+  var noun: String {
+    switch self {
+    case .write: "write"
+    case .read: "read"
+    case .staleRead: "serializable read"
+    case .update: "read-modify-write"
+    case .call: "service call"
+    case .lookup: "lookup"
+    case .keepAlive: "lease keepalive"
+    }
+  }
+}

@@ -5,18 +5,12 @@ import FedsimText
 
 /// Warnings and ranges that a reader needs in order to trust the numbers of the scenarios.
 struct ReportCaveats {
-  /// The number of samples below which a p99 is just their maximum.
-  private static let minSamples: Int64 = 100
-
   let facts: [ClientExperience]
 
   /// Returns the sentence that opens the report of an interrupted command; nil if all runs
   /// finished.
   static func interruptionNotice(of outcomes: [Outcome]) -> String? {
-    let isCutShort = outcomes.contains { $0.complete.runs.isEmpty }
-    let incomplete = outcomes.reduce(0) { $0 + $1.runs.count { !$0.isComplete } }
-    let count = max(outcomes.map(\.unfinishedRuns).max() ?? 0, incomplete)
-    guard count > 0 else { return nil }
+    guard let (count, isCutShort) = outcomes.interruption else { return nil }
     return "Interrupted: \(counted(count, "run")) did not finish. "
       + (isCutShort
         ? "The numbers cover only the time that was simulated."
@@ -26,23 +20,10 @@ struct ReportCaveats {
   /// Returns a warning if a fault is in force for less than half of its period, whose figures then
   /// understate its harm; nil if none is.
   static func dilutionWarning(of outcome: Outcome) -> String? {
-    for period in outcome.periods {
-      let faults = outcome.faults(in: period).filter { $0.start != nil }
-      let names = faults.map(\.text).distinct
-      // Never iterated.
-      let repetitions = Dictionary(grouping: faults, by: \.text)
-      for name in names where names.count + period.steps.count > 1 {
-        let time = repetitions[name, default: []].reduce(0) { total, fault in
-          total &+ min(fault.end ?? period.end, period.end) &- (fault.start ?? period.start)
-        }
-        // The effect of an instant fault can last for the whole period.
-        guard time > 0, time < period.length / 2 else { continue }
-        return "Warning: \"\(outcome.withoutProvider(name))\" lasts \(PlainNumber.duration(time)) "
-          + "of a shared period of \(PlainNumber.duration(period.length)), so the medians and "
-          + "shares in the fault can hide its harm. Also run it alone."
-      }
-    }
-    return nil
+    guard let (name, time, period) = outcome.dilutedFault else { return nil }
+    return "Warning: \"\(outcome.withoutProvider(name))\" lasts \(PlainNumber.duration(time)) "
+      + "of a shared period of \(PlainNumber.duration(period.length)), so the medians and "
+      + "shares in the fault can hide its harm. Also run it alone."
   }
 
   var warnings: [String] {
@@ -66,8 +47,7 @@ struct ReportCaveats {
   /// Returns a warning if the capacity matters but depends on CPU times that were never measured.
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
   static func capacityWarning(of outcome: Outcome, variesLoad: Bool = false) -> String? {
-    let isCPUBound = Overload(ofRequestsIn: outcome)?.cause.kind == .queue(.processor)
-    guard variesLoad || isCPUBound, outcome.configuration.assumesCPUTimes else { return nil }
+    guard outcome.dependsOnAssumedCPUTimes(variesLoad: variesLoad) else { return nil }
     return "Warning: the capacity depends on assumed CPU times (`groups.processing`). The presets "
       + "cloud and etcd-3.5-small have measured ones."
   }
@@ -81,33 +61,17 @@ struct ReportCaveats {
   }
 
   private func firstElectionWarningText(_ facts: ClientExperience) -> String? {
-    let outcome = facts.outcome
-    let elections = outcome.runs.compactMap { run -> (elected: Int64, start: Int64)? in
-      var clusters: Set<String> = []
-      let first = run.timeline.filter {
-        $0.kind == .leaderElected && clusters.insert($0.cluster).inserted
-      }.last
-      return first.map { ($0.time, outcome.measurementStart(of: run)) }
-    }
-    // Requests that queued up during a long election are still being served shortly after it.
-    guard
-      let (elected, start) = elections.max(by: { $0.elected - $0.start < $1.elected - $1.start }),
-      elected > start || outcome.warmup > 0 && elected > start / 4 * 3
-    else { return nil }
-    let position = elected > start ? "inside" : "just before"
+    guard let (elected, isInside) = facts.outcome.lateFirstElection else { return nil }
+    let position = isInside ? "inside" : "just before"
     let needed = elected / 1_000_000_000 + 3
     return "the first election ends at \(PlainNumber.duration(elected)), \(position) the measured "
       + "time, and distorts the results. Set `warmup` to \(needed)s or more."
   }
 
   private func fewSamplesWarningText(_ facts: ClientExperience) -> String? {
-    let counts = facts.kinds.prefix(2).flatMap { kind in
-      facts.baselineLatencies(kind).map { (kind, $0.users, count: $0.latency.count) }
-    }
-    guard let (kind, users, count) = counts.min(by: { $0.count < $1.count }),
-      count < Self.minSamples
-    else { return nil }
-    return "a p99 needs \(Self.minSamples) samples, but there \(count == 1 ? "is" : "are") only "
+    guard let (kind, users, count) = facts.tooFewSamples else { return nil }
+    return
+      "a p99 needs \(ClientExperience.minSamples) samples, but there \(count == 1 ? "is" : "are") only "
       + "\(counted(count, kind.noun))\(facts.regionSuffix(users))"
       + "\(facts.isBeforeFaults ? " before the fault" : ""). "
       + "Use more seeds or a longer run."
@@ -115,6 +79,12 @@ struct ReportCaveats {
 }
 
 extension ClientExperience {
+  /// Returns " from" and the region of `users`, or nothing if there are no other clients.
+  fileprivate func regionSuffix(_ users: ClientGroup) -> String {
+    let name = users.region + (users.cluster.map { " (cluster \($0))" } ?? "")
+    return self.users.count > 1 ? " from \(outcome.withoutProvider(name))" : ""
+  }
+
   /// Sentences that count all requests and changes by how they ended, over all runs.
   var totalsByResult: [String] {
     func totalsSentence(_ noun: String, _ parts: [(Metric, String)]) -> String? {
