@@ -179,12 +179,18 @@ let package = Package(
     library("Scorecards", on: "Reports", .unoptimized, needs: ["JSON", "Statistics", "Results"]),
     // The report model, with its numbers, axes, diagrams and renderers. It knows no results.
     library(
-      "Documents", on: "Reports", .unoptimized, needs: ["Containers", "Text", "JSON", "Statistics"]),
-    // The reports of each command, and the export formats.
+      "Documents", on: "Reports", .unoptimized,
+      needs: ["Containers", "Text", "JSON", "Statistics"]),
+    // What is true of a result: its findings, their causes, and the ranking of designs. It knows
+    // no documents, and builds no sentences.
+    library(
+      "Findings", on: "Reports", .unoptimized,
+      needs: ["JSON", "SimKernel", "Statistics", "Results", "Scorecards"]),
+    // The words for findings, the layout of each command's report, and the export formats.
     library(
       "Reporting", on: "Reports", .unoptimized,
       needs: [
-        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Documents",
+        "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Documents", "Findings",
       ]),
 
     // The engine, with the time and the etcd members of a plan; the network, with TCP, packet loss
@@ -297,6 +303,7 @@ let package = Package(
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
         "Federation", "LayoutSearch", "Text", "ScenarioFormat", "Reporting", "Documents",
+        "Findings",
       ]),
     // `fedsim plan`, which generates scenarios and checks their results against requirements.
     library(
@@ -304,7 +311,7 @@ let package = Package(
       needs: [
         "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text", "Plans",
         "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation", "Reporting",
-        "Advice", "Documents",
+        "Advice", "Documents", "Findings",
       ]),
     // Reading the output of kubectl and etcd, manifests and configuration files, and estimating a
     // scenario with its call graph from them.
@@ -312,7 +319,7 @@ let package = Package(
       "ClusterImport", on: "Tools", .unoptimized,
       needs: [
         "Text", "JSON", "YAML", "Paste", "SimKernel", "Regions", "ControlPlane", "Plans",
-        "ScenarioFormat",
+        "ScenarioFormat", "Results",
       ]),
     // Following one request or election of a run, and turning its events into a diagram.
     library(
@@ -392,7 +399,7 @@ let package = Package(
     tests("FederationTests", needs: ["Federation", "TestSupport"]),
     tests(
       "FederationSubjectTests", needs: ["FederationSubject", "TestSupport"], exclude: ["Fixtures"]),
-    tests("ReportingTests", needs: ["Reporting", "TestSupport"], exclude: ["testdata"]),
+    tests("ReportingTests", needs: ["Reporting", "TestSupport", "Plans"], exclude: ["testdata"]),
     tests("PagesTests", needs: ["Planning", "SimulationSupport", "TestSupport"]),
     tests("ConformanceTests", needs: ["Conformance", "TestSupport"], exclude: ["Scripts"]),
     tests(

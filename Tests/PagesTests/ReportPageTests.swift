@@ -5,6 +5,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// What the pages of `run`, `compare`, `sweep` and `plan` must show.

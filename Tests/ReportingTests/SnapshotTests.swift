@@ -99,7 +99,8 @@ final class SnapshotTests: XCTestCase {
       try check(
         ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
           as: .terminal,
-          ReportOptions(display: DisplayOptions(width: width, charset: .braille), charts: [.table])),
+          ReportOptions(
+            display: DisplayOptions(width: width, charset: .braille), charts: [.table])),
         "table-of-\(count)-\(width)", width: width)
     }
   }

@@ -4,6 +4,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 final class WhyTests: XCTestCase {

@@ -64,7 +64,7 @@ final class BannedNameTests: XCTestCase {
       ].map { $0 + "(" } + [".addingProduct("],
       reason: "the last bit differs between platforms",
       // It draws the marks of an axis, and decides nothing.
-      exempt: ["Sources/Reports/Reporting/Charts/LogAxis.swift"]),
+      exempt: ["Sources/Reports/Documents/Plots/LogAxis.swift"]),
     Ban(
       names: [
         "Foundation", "Glibc", "Darwin", "FileManager", "FileHandle", "ProcessInfo", "getenv",

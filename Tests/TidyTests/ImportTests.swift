@@ -53,7 +53,7 @@ final class ImportTests: XCTestCase {
         XCTAssertNotNil(table[file.target], "\(file.path) is in no target")
         // A program's module has no hyphens.
         let allowed = toolchain.union(
-          below(file.target, table).map { $0.replacing("-", with: "_") })
+          Manifest.dependencies(of: file.target, in: table).map { $0.replacing("-", with: "_") })
         for name in imports(file) where !allowed.contains(name) {
           XCTFail("\(file.path) imports \(name), which \(file.target) does not need")
         }
@@ -63,25 +63,18 @@ final class ImportTests: XCTestCase {
     do {
       let table = try self.table()
       for target in table.keys.sorted() {
-        XCTAssertFalse(below(target, table).contains(target), "\(target) needs itself")
+        XCTAssertFalse(
+          Manifest.dependencies(of: target, in: table).contains(target), "\(target) needs itself")
       }
     }
-  }
-
-  /// All that a target needs, and all that those need.
-  private func below(_ target: String, _ table: [String: [String]]) -> Set<String> {
-    var found: Set<String> = []
-    var rest = table[target] ?? []
-    while let next = rest.popLast() {
-      if found.insert(next).inserted { rest += table[next] ?? [] }
-    }
-    return found
   }
 
   /// Other packages compile these targets and cannot override their flags.
   func testTheLibraryAndItsDependenciesHaveNoCompilerFlags() throws {
     let targets = try Manifest.targets()
-    let library = below("ConsensusTesting", try table()).union(["ConsensusTesting"])
+    let library = Manifest.dependencies(of: "ConsensusTesting", in: try table()).union([
+      "ConsensusTesting"
+    ])
     XCTAssertEqual(Set(targets.filter(\.value.isStandard).keys), library)
   }
 

@@ -21,4 +21,14 @@ enum Manifest {
     }
     return targets
   }
+
+  /// Returns all that `target` needs, directly or through others.
+  static func dependencies(of target: String, in table: [String: [String]]) -> Set<String> {
+    var found: Set<String> = []
+    var rest = table[target] ?? []
+    while let next = rest.popLast() {
+      if found.insert(next).inserted { rest += table[next] ?? [] }
+    }
+    return found
+  }
 }

@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimReporting
 import FedsimResults
 import FedsimScorecards

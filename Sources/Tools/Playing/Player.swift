@@ -1,7 +1,6 @@
 import FedsimDocuments
 import FedsimExperiments
 import FedsimPlans
-import FedsimReporting
 import FedsimSimKernel
 import FedsimText
 import FedsimTracing

@@ -2,7 +2,6 @@ import FedsimControlPlane
 import FedsimExperiments
 import FedsimFederation
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel

@@ -4,7 +4,6 @@ import FedsimFederation
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
-import FedsimReporting
 import FedsimSimEngine
 import FedsimSimKernel
 import FedsimText

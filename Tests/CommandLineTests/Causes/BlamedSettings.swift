@@ -3,6 +3,7 @@ import FedsimScenarioFormat
 import FedsimScorecards
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Reruns a scenario with the best value of each key that its report prints.

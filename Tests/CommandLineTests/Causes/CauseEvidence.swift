@@ -3,6 +3,7 @@ import FedsimScorecards
 import FedsimStatistics
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Checks each cause of a report against a figure of the run that its classifier does not produce,

@@ -6,6 +6,7 @@ import FedsimTestSupport
 import Foundation
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// What a report says must hold up when the scenario is changed and run again. The full form

@@ -4,6 +4,7 @@ import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Changes random scenarios in ways whose effect is known, and compares their reports.

@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimReporting
 import FedsimResults
 import FedsimRunner

@@ -3,6 +3,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 @testable import FedsimScorecards
 

@@ -6,6 +6,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 @testable import FedsimScenarioFormat
 

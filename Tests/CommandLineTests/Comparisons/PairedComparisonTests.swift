@@ -4,6 +4,7 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Changes of random designs whose effect on a comparison is known.

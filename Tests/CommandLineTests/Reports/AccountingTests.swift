@@ -12,6 +12,7 @@ import XCTest
 
 @testable import FedsimDocuments
 @testable import FedsimExperiments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Every request and every change is counted, also under overload and when a run ends mid-fault.

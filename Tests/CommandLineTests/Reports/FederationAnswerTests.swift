@@ -7,6 +7,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// The findings about a federation that a report includes by default.

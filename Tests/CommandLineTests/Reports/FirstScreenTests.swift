@@ -9,6 +9,7 @@ import XCTest
 
 @testable import FedsimDocuments
 @testable import FedsimExperiments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// What the first screen says of a run is what somebody would count who saw every request.

@@ -8,6 +8,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Every operation has its figures in every period, on screens and in comparisons.

@@ -5,6 +5,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// Properties of the default report over random scenarios of all designs.

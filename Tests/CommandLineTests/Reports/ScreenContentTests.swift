@@ -7,6 +7,7 @@ import XCTest
 
 @testable import FedsimCommands
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// A first screen answers its scenario, and shows why.

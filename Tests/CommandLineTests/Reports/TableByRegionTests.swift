@@ -8,6 +8,7 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// The table by region has the figures that expectations judge, in columns that only the scenario

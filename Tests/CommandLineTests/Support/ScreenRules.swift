@@ -4,6 +4,7 @@ import FedsimText
 import XCTest
 
 @testable import FedsimDocuments
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// What must hold for the first screen of any scenario or comparison.

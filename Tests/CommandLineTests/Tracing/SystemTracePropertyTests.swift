@@ -10,6 +10,7 @@ import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
+@testable import FedsimFindings
 @testable import FedsimReporting
 
 /// The traces of objects and outages must agree with what an ordinary run measures.

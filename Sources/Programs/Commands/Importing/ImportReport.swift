@@ -1,7 +1,6 @@
 import FedsimClusterImport
 import FedsimDocuments
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat

@@ -1,6 +1,5 @@
 import FedsimDocuments
 import FedsimJSON
-import FedsimReporting
 import FedsimText
 
 /// A small table of text in each of the forms of `--format`.

@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 import FedsimText
 
 /// The description of one scenario key, metric, diagnostic code or invariant. `fedsim explain`

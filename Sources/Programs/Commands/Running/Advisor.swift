@@ -1,6 +1,5 @@
 import FedsimAdvice
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat

@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 
 extension DisplayOptions.Charset {
   /// Returns the glyphs that a stream can show. A pipe gets ASCII, and so does a terminal whose

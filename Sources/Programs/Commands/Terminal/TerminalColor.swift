@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 
 /// Whether and how a stream is coloured.
 package enum TerminalColor: Sendable, Hashable {

@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel

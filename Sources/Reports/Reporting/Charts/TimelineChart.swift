@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 
 /// Latency over time on shared axes, above one-line strips for throughput, failures, faults and

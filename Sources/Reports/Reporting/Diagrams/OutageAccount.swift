@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel

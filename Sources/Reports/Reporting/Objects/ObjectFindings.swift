@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimJSON
 import FedsimResults
 import FedsimSimKernel

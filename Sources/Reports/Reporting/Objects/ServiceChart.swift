@@ -1,6 +1,6 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
-import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 

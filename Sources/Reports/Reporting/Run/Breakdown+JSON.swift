@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards

@@ -1,4 +1,4 @@
-import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel

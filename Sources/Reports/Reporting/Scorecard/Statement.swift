@@ -1,11 +1,12 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 
-/// Words the findings about one design, each with its scope: the share of the calls or pods, and the
-/// region, cluster or service.
+/// Words the findings about one design, each with its scope: the share of the calls or pods, and
+/// the region, cluster or service.
 struct Statement {
   /// A clause about one figure or outage, and its cause.
   struct Claim {

@@ -1,6 +1,5 @@
 import FedsimDocuments
 import FedsimResults
-import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 

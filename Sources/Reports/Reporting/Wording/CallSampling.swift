@@ -1,9 +1,10 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimText
 
-/// Warns of scenarios whose simulated calls or connections are too few to measure the users' downtime,
-/// or the data loss.
+/// Warns of scenarios whose simulated calls or connections are too few to measure the users'
+/// downtime, or the data loss.
 struct CallSampling {
   let outcomes: [Outcome]
 

@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimResults
 import FedsimText
 
@@ -5,9 +6,9 @@ extension CauseKind {
   /// Returns the words for a cause that has no detail. `service` is the one that it affects.
   func words(service: String) -> CauseWords {
     switch self {
-    case .blocker(let blocker): .init(blocker.words(Blockage(), service: service).text)
+    case .blocker(let blocker): .init(blocker.words(.unknown, service: service).text)
     case .stage(let stage): stage.words(member: nil)
-    case .queue(let queue): queue.words(at: WaitPlace())
+    case .queue(let queue): queue.words(at: .several)
     case .lag(let cause): cause.words
     case .renewal(let obstacle): obstacle.words
     case .lease(let wait): wait.words

@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimResults
 
 extension LatencyFactor {

@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimScorecards
 import FedsimText
@@ -31,7 +32,8 @@ extension Remark {
         + "\(disk.remarks(in: outcome, after: nil)), which exceeds the election timeout."
     case .neverALeader: "An etcd cluster never has a leader that a majority can reach."
     case .newQuorum(let new, let old, let occasion):
-      "\(occasion.text(in: outcome).capitalizedFirst), \(new) completes the quorum instead of \(old)."
+      "\(occasion.text(in: outcome).capitalizedFirst), \(new) completes the quorum "
+        + "instead of \(old)."
     case .restarts(let elections, let apiServers, let managers):
       Self.sentence(elections: elections, apiServers: apiServers, managers: managers)
     case .lagToDownCluster(let lag, let isReceiverDown):

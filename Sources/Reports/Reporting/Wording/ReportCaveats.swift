@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimSimKernel
 import FedsimText
@@ -71,8 +72,8 @@ struct ReportCaveats {
   private func fewSamplesWarningText(_ facts: ClientExperience) -> String? {
     guard let (kind, users, count) = facts.tooFewSamples else { return nil }
     return
-      "a p99 needs \(ClientExperience.minSamples) samples, but there \(count == 1 ? "is" : "are") only "
-      + "\(counted(count, kind.noun))\(facts.regionSuffix(users))"
+      "a p99 needs \(ClientExperience.minSamples) samples, but there "
+      + "\(count == 1 ? "is" : "are") only \(counted(count, kind.noun))\(facts.regionSuffix(users))"
       + "\(facts.isBeforeFaults ? " before the fault" : ""). "
       + "Use more seeds or a longer run."
   }

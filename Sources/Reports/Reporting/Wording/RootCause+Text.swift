@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimText
 
@@ -56,7 +57,7 @@ extension RootCause {
     case (.blocked(let blocker, let blockage), _): blocker.words(blockage, service: owner).title
     case (.leg(.hop, let region, _), _): "trip to \(owner) in \(region)"
     case (_, .leg(let leg)): leg == .commit ? "commit in \(owner)" : "trip to the cluster"
-    case (_, .blocker(let blocker)): blocker.words(Blockage(), service: owner).title
+    case (_, .blocker(let blocker)): blocker.words(.unknown, service: owner).title
     case (_, .pod(let stage)): stage.words.title
     case (_, .failover(let stage)): stage.wordsOfWait.title
     case (_, .rollout(let stage)): stage.words.title

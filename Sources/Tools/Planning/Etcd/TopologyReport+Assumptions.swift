@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimPlans
 import FedsimReporting
 import FedsimResults

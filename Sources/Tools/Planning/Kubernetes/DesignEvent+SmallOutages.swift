@@ -1,7 +1,6 @@
 import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimSimKernel
 

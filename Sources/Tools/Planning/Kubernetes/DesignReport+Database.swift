@@ -1,7 +1,7 @@
 import FedsimAdvice
 import FedsimDocuments
+import FedsimFindings
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel

@@ -1,7 +1,6 @@
 import FedsimControlPlane
 import FedsimLayoutSearch
 import FedsimPlans
-import FedsimReporting
 import FedsimSimKernel
 import FedsimText
 

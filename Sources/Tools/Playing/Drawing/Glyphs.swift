@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 
 /// The symbols of a frame. Each is one column wide.
 struct Glyphs {

@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 import FedsimText
 
 /// The lines that explain the keys and the symbols.

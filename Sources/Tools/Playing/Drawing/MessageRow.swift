@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 import FedsimSimKernel
 import FedsimText
 

@@ -1,5 +1,4 @@
 import FedsimDocuments
-import FedsimReporting
 import FedsimText
 
 /// The division of a row into a label and the cells of the regions that fit.

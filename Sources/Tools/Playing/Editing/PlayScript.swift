@@ -1,5 +1,4 @@
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel

@@ -3,7 +3,6 @@ import FedsimFederation
 import FedsimJSON
 import FedsimPlans
 import FedsimRaftHost
-import FedsimReporting
 import FedsimResults
 import FedsimSimKernel
 import FedsimText

@@ -3,7 +3,6 @@ import FedsimFederation
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
-import FedsimReporting
 import FedsimSimEngine
 import FedsimSimKernel
 import FedsimText

@@ -3,7 +3,6 @@ import FedsimExperiments
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
-import FedsimReporting
 import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel

@@ -1,6 +1,5 @@
 import FedsimDocuments
 import FedsimExperiments
-import FedsimReporting
 import FedsimSimKernel
 
 /// Tells what happens in a run while it is simulated, in the words of an outage's trace.

@@ -3,7 +3,6 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
-import FedsimReporting
 import FedsimSimEngine
 import FedsimSimKernel
 

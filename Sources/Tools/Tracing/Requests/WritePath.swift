@@ -2,7 +2,6 @@ import FedsimDocuments
 import FedsimExperiments
 import FedsimRaftCore
 import FedsimRaftHost
-import FedsimReporting
 import FedsimSimEngine
 import FedsimSimKernel
 

@@ -1,0 +1,88 @@
+import FedsimResults
+import FedsimStatistics
+
+/// A period in which work was offered faster than it was completed.
+package struct Overload {
+  package enum Subject: Equatable {
+    /// The requests to one cluster, which has a name if there are several.
+    case requests(cluster: String?)
+    case replication
+  }
+
+  /// The offered and the completed rate, in thousandths of a request or change per second. They are
+  /// from the run with the median offered rate.
+  package let offered: Int64
+  package let achieved: Int64
+  package let cause: RootCause
+  package let subject: Subject
+  /// The number of runs that have the overload.
+  package let runCount: Int
+  /// The start and the length of an overload that passes, in nanoseconds; nil for a lasting one.
+  package let spike: (start: Int64, length: Int64)?
+  /// Whether the completed rate includes work that was offered during the warm-up.
+  package let includesWarmUpBacklog: Bool
+
+  /// Finds the cluster that fell furthest behind its clients' requests.
+  package init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
+
+  /// Finds a federation that fell behind the changes that it has to replicate.
+  package init?(ofChangesIn outcome: Outcome) { self.init(outcome, ofRequests: false) }
+
+  private init?(_ outcome: Outcome, ofRequests: Bool) {
+    let found = outcome.runs.compactMap { Self.largestBacklog(in: $0, ofRequests: ofRequests) }
+      .sorted { $0.offered < $1.offered }
+    guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
+    else { return nil }
+    // Copies that pile up behind a stalled connection or one slow fsync show no lack of capacity.
+    if !ofRequests, median.achieved == 0 { return nil }
+    if [LagCause.batchLimit, .copyWorkers].map(\.rawValue).contains(kind),
+      median.length / 2 < outcome.histogram(.walFsync).max
+    {
+      return nil
+    }
+    let named = QueueKind(rawValue: kind)
+    let queues: [QueueKind] =
+      kind == LagCause.link.rawValue
+      ? [.bandwidth, .window, .slowStart, .packetLoss] : [named].compactMap(\.self)
+    let longest = Bottleneck(
+      in: outcome, .wholeRun, waitingAtLeast: 0, lasting: 0, where: queues.contains)
+    let general = named?.cause(in: outcome) ?? LagCause(rawValue: kind)?.cause(in: outcome)
+    guard let cause = longest?.cause ?? general else { return nil }
+    (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
+    let cluster = outcome.clusters.count == 1 ? nil : median.labels[.cluster] ?? ""
+    (subject, runCount) = (ofRequests ? .requests(cluster: cluster) : .replication, found.count)
+    // The backlog of the warm-up is served first, and the totals of a report leave it out.
+    let counted =
+      outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
+    let start = outcome.measurementStart(of: outcome.runs[0])
+    let expected = Int128(achieved) * Int128(outcome.duration - start) / 1_000_000_000_000
+    let includesWarmUpBacklog = start > 0 && expected * 10 > Int128(counted) * 11
+    // The backlog of a lasting overload stops growing once requests time out.
+    let isSpike =
+      median.start > outcome.warmup + 2_000_000_000
+      && median.length * 2 < outcome.duration - median.start
+    spike = isSpike ? (median.start, median.length) : nil
+    self.includesWarmUpBacklog = includesWarmUpBacklog && !isSpike
+  }
+
+  private typealias OverloadRates = (
+    labels: Labels, offered: Int64, achieved: Int64, start: Int64, length: Int64
+  )
+
+  /// Returns the overload of `run` with the largest difference between its rates; nil for none.
+  private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> OverloadRates? {
+    let offered = run.records.filter {
+      $0.metric == .overloadOffered && $0.isRequestOverload == ofRequests
+    }
+    let rates: [OverloadRates] = offered.map { record in
+      func value(_ metric: Metric) -> Int64 {
+        run.records.first { $0.metric == metric && $0.labels == record.labels }?.scalar ?? 0
+      }
+      return (
+        record.labels, record.scalar, value(.overloadAchieved), value(.overloadStart),
+        value(.overloadDuration)
+      )
+    }
+    return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
+  }
+}
