@@ -399,7 +399,17 @@ let package = Package(
     tests("FederationTests", needs: ["Federation", "TestSupport"]),
     tests(
       "FederationSubjectTests", needs: ["FederationSubject", "TestSupport"], exclude: ["Fixtures"]),
-    tests("ReportingTests", needs: ["Reporting", "TestSupport", "Plans"], exclude: ["testdata"]),
+    tests(
+      "ReportingTests", needs: ["Reporting", "TestSupport", "SimulationSupport"],
+      exclude: ["testdata"]),
+    tests("YAMLTests", needs: ["YAML", "TestSupport"]),
+    tests("ResultsTests", needs: ["Results", "TestSupport", "SimulationSupport"]),
+    tests("ScorecardsTests", needs: ["Scorecards", "TestSupport", "SimulationSupport"]),
+    tests("DocumentsTests", needs: ["Documents", "TestSupport"]),
+    tests("FindingsTests", needs: ["Findings", "Reporting", "TestSupport", "SimulationSupport"]),
+    tests("AdviceTests", needs: ["TestSupport"]),
+    tests("TracingTests", needs: ["Tracing", "TestSupport", "SimulationSupport"]),
+    tests("PlayingTests", needs: ["Playing", "TestSupport", "SimulationSupport"]),
     tests("PagesTests", needs: ["Planning", "SimulationSupport", "TestSupport"]),
     tests("ConformanceTests", needs: ["Conformance", "TestSupport"], exclude: ["Scripts"]),
     tests(

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest

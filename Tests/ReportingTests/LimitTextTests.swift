@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import XCTest
 
 @testable import FedsimDocuments

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import Foundation
 import XCTest
 
@@ -154,5 +155,27 @@ final class CompareCommandTests: XCTestCase {
       XCTAssertEqual(
         (document as? [String: Any])?["exitCode"] as? Int, Int(code.rawValue), line: line)
     }
+  }
+
+  func testEachListOfMembersIsADesignUnderTheSameUsers() throws {
+    let lists = ["--members", "us-east-1=3", "--members", "us-east-1,eu-west-1,ap-northeast-1"]
+    for more in [[], ["--nodes", "6"], ["--lose", "eu-west-1"]] {
+      let stage = Stage()
+      XCTAssertEqual(
+        stage.run(["compare", "--format", "json"] + lists + more), .done, stage.complained)
+      XCTAssertTrue(stage.printed.contains(#""name": "us-east-1=3""#), stage.printed)
+      XCTAssertFalse(stage.printed.contains("different") || stage.complained.contains("joined"))
+    }
+    let vary = ["--vary", "rtt=1ms,2ms"]
+    for command in [["run"], ["compare"] + vary, ["sweep"] + vary] {
+      let stage = Stage()
+      XCTAssertEqual(stage.run(command + lists), .done, stage.complained)
+      XCTAssertTrue(stage.complained.contains("one cluster of 6 members"), stage.complained)
+      XCTAssertFalse((stage.complained + stage.printed).contains("faster than light"))
+    }
+    let typed = Stage()
+    typed.run(["sweep", "--set", "rtt=1ms", "--vary", "heartbeat=50ms,60ms"] + lists)
+    XCTAssertTrue(typed.complained.contains("faster than light"), typed.complained)
+    XCTAssertEqual(Stage().run("compare", "--members", "us-east-1=3"), .usage)
   }
 }

@@ -2,6 +2,7 @@ import FedsimJSON
 import FedsimResults
 import FedsimRunner
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 

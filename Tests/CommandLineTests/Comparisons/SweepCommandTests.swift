@@ -3,6 +3,7 @@ import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import Synchronization

@@ -1,5 +1,6 @@
 import FedsimRaftSubject
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

@@ -1,5 +1,6 @@
 import FedsimConformance
 import FedsimResults
+import FedsimSimulationSupport
 import Foundation
 import XCTest
 

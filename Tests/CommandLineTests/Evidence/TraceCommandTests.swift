@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

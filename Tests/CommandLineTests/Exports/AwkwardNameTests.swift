@@ -6,6 +6,7 @@ import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import FedsimText
 import Foundation

@@ -1,4 +1,5 @@
 import FedsimJSON
+import FedsimSimulationSupport
 import FedsimTestSupport
 import FedsimText
 import Foundation

@@ -2,6 +2,7 @@ import FedsimPlanning
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

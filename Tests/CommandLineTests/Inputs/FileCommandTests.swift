@@ -1,6 +1,7 @@
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

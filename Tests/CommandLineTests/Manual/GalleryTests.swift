@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

@@ -66,7 +66,11 @@ final class ReadmePictureTests: XCTestCase {
         player.elapse(.milliseconds(100))
         try player.work()
       }
-      try player.type(Self.keys[second] ?? "")
+      var bytes = Array((Self.keys[second] ?? "").utf8)
+      while let key = PlayKey.take(from: &bytes, mayContinue: false) {
+        player.press(key)
+        try player.work()
+      }
       guard second >= 9 else { continue }
       let lines = player.frame(columns: 80, rows: 24, charset: .block)
       frames.append(lines.map(LineRenderer(options.display).text))

@@ -3,6 +3,7 @@ import FedsimJSON
 import FedsimRegions
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import FedsimText
 import Foundation

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest
@@ -118,6 +119,16 @@ final class PlanCommandTests: XCTestCase {
       XCTAssertFalse(refusal.contains("(recommended)"), refusal)
       let report = plan(words + ["--rto", String(advice.output.1)], in: folder)
       XCTAssertTrue(report.contains("(recommended)"), "\(refusal)\n\(report)")
+    }
+  }
+
+  func testOptionsThatCannotApplyAreRefused() {
+    for options in [
+      ["--nodes", "9", "--reads", "fresh"], ["--max-rollout", "1m"],
+      ["--nodes", "9", "--rpo", "0"],
+      ["--nodes", "9", "--database", "quorum", "--promote-after", "1m"],
+    ] {
+      XCTAssertEqual(Stage().run(["plan", "--users", "us-east-1"] + options), .usage)
     }
   }
 }

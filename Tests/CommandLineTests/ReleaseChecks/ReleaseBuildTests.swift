@@ -1,3 +1,4 @@
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

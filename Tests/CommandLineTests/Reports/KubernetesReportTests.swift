@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 

@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -62,5 +63,20 @@ final class LowTerminalTests: XCTestCase {
         XCTAssertTrue(text.contains(part), "\(part)\n\(text)")
       }
     }
+  }
+
+  func testTheProgramWithoutArgumentsFitsOneScreen() {
+    let stage = Stage()
+    XCTAssertEqual(stage.run([]), .done)
+    XCTAssertLessThanOrEqual(stage.printed.count { $0 == "\n" }, 22)
+    XCTAssertEqual(Invocation.specs.count { stage.printed.contains("\n  \($0.name) ") }, 10)
+  }
+
+  func testATerminalGetsWarningsBrokenBetweenWords() throws {
+    let stages = [Stage(), Stage(error: .init(isTerminal: true, columns: 50))]
+    for stage in stages { try stage.context().warn(String(repeating: "timeout ", count: 20)) }
+    let words = stages.map { $0.complained.split(whereSeparator: \.isWhitespace) }
+    XCTAssertEqual(words[0], words[1])
+    XCTAssertEqual(stages.map { $0.complained.split(separator: "\n").count }, [1, 4])
   }
 }

@@ -1,6 +1,7 @@
 import FedsimJSON
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest

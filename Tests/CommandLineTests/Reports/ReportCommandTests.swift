@@ -1,6 +1,8 @@
 import FedsimPlans
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
+import FedsimTestSupport
 import Foundation
 import XCTest
 

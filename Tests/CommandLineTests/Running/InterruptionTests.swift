@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimResults
 import FedsimRunner
 import FedsimSimKernel
+import FedsimSimulationSupport
 import Synchronization
 import XCTest
 

@@ -1,6 +1,7 @@
 import FedsimExperiments
 import FedsimResults
 import FedsimRunner
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import Synchronization

@@ -12,22 +12,3 @@ extension Plan {
       warnings: [], document: "{}")
   }
 }
-
-extension Outcome {
-  /// One scalar a seed, seeds from 1.
-  static func made(
-    _ name: String, metric: Metric, values: [Int64], loadSignature: String = ""
-  ) -> Outcome {
-    var outcome = Outcome(name: name)
-    outcome.loadSignature = loadSignature
-    outcome.duration = 1_000_000_000
-    outcome.runs = values.enumerated().map { index, value in
-      SeedResult(
-        seed: UInt64(index + 1), digest: "", isComplete: true, events: 1,
-        endTime: 1_000_000_000,
-        records: [MetricRecord(metric: metric, labels: .none, value: .scalar(value))],
-        attributions: [], timeline: [], series: [], violations: [])
-    }
-    return outcome
-  }
-}
