@@ -4,9 +4,9 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-@testable import FedsimReporting
+@testable import FedsimFindings
 
-/// The first screen names the setting behind a bad number, and changing it improves the number.
+/// A cause names the setting behind a bad number, and changing it improves the number.
 final class CauseTests: XCTestCase {
   private static let base: String = """
     { "duration": "20s", "warmup": "5s",
@@ -23,16 +23,16 @@ final class CauseTests: XCTestCase {
     return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
   }
 
-  /// Checks that the scenario's summary names `setting`, and that `--set setting=value` at least
+  /// Checks that a cause of the scenario names `setting`, and that `--set setting=value` at least
   /// halves the metric.
   private func check(
     _ overrides: [String], names setting: String, cure value: String, _ metric: Metric,
     _ statistic: Statistic = .value, line: UInt = #line
   ) throws {
     let (bad, cured) = (try outcome(overrides), try outcome(overrides + ["\(setting)=\(value)"]))
-    let verdict = ReportSummary([bad]).verdict()
-    let summary = ([verdict.lead] + verdict.items).joined(separator: " ")
-    XCTAssertTrue(summary.contains("`\(setting)`"), summary, line: line)
+    let found = Analysis(bad)
+    let summary = found.summary
+    XCTAssertTrue(found.keys.contains(setting), summary, line: line)
     let before = try XCTUnwrap(bad.value(metric, statistic).merged, summary, line: line)
     let after = cured.value(metric, statistic).merged ?? 0
     XCTAssertLessThan(after * 2, before, summary, line: line)
@@ -173,8 +173,9 @@ final class CauseTests: XCTestCase {
       local, #"federation={ "strategy": "hubPush" }"#, cut, "duration=2m",
       "load.0.arrivals.poisson=2/s",
     ])
-    let lead = ReportSummary([run]).verdict().lead
-    XCTAssertTrue(lead.contains("the partition") || lead.contains("TCP"), lead)
+    let kinds: [CauseKind?] = [.blocker(.partition), .lag(.retransmissionBackoff)]
+    let found = Analysis(run)
+    XCTAssertTrue(kinds.contains(try found.finding().cause?.kind), found.summary)
   }
 
   func testDeadEndpoints() throws {

@@ -1,6 +1,10 @@
+import FedsimResults
+import FedsimScorecards
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
+
+@testable import FedsimFindings
 
 /// The waits of etcd's clients depend on their policy and on the kind of their requests.
 final class ClientWaitTests: XCTestCase {
@@ -23,50 +27,48 @@ final class ClientWaitTests: XCTestCase {
         """
     // No lease of two minutes can expire in this run, but half of the holders start in the cut.
     for (ttl, canExpire) in [("15s", true), ("2m", false)] {
-      let report = try PrintedReport.of(text, ["load.lease.ttl=\(ttl)"])
-      let parts = try XCTUnwrap(report.cause(of: "leasesLost")).parts
-      XCTAssertEqual(parts.contains { $0.setting == "load.lease.ttl" }, canExpire, report.screen)
-      XCTAssertTrue(canExpire || parts.allSatisfy { $0.cause.contains("given up") }, report.screen)
-      XCTAssertFalse(report.screen.contains("expire"), report.screen)
+      let parts = try Analysis(text, ["load.lease.ttl=\(ttl)"]).breakdown(.leasesLost).parts
+      XCTAssertEqual(parts.contains { $0.cause.setting == .leaseTTL }, canExpire, ttl)
+      XCTAssertTrue(canExpire || parts.allSatisfy { $0.cause.effect == .newLeaseGivenUp })
     }
   }
 
   func testAnElectionThatTakesOneRoundIsNotBlamedOnItsTimeout() throws {
     // The isolated leader keeps asking for pre-votes, which does not delay the others.
-    let report = try PrintedReport.of(
+    let found = try Analysis(
       Self.threeRegions + """
         load: { from: us-west-2, operation: put, arrivals: { poisson: 20/s } }
         faults: [{ at: 10s, for: 20s, kind: partition, isolate: us-east-1 }]
         """)
-    let parts = try XCTUnwrap(report.cause(of: "apiDowntime")).parts
-    let election = try XCTUnwrap(parts.first { $0.cause == "the election of a new leader" })
+    let parts = try found.breakdown(.apiDowntime).parts
+    let election = try XCTUnwrap(parts.first { $0.cause.kind == .stage(.election) })
     // The pre-vote and the vote each take a round trip of 116 ms.
     XCTAssertEqual(Double(election.amount), 232e6, accuracy: 110e6)
-    XCTAssertNil(election.setting)
+    XCTAssertNil(election.cause.setting)
   }
 
   func testAMedianThatMovesToAFartherMemberIsBlamedOnTheSlowDisk() throws {
-    for seed in ["1", "2", "3"] {
-      let found = try printedVerdict(
+    for seed in UInt64(1)...3 {
+      let found = try Analysis(
         Self.threeRegions + """
           load: { from: us-west-2, members: roundRobin, arrivals: { poisson: 5/s } }
           faults: [{ at: 20s, for: 23s, kind: slowDisk, target: us-west-2, extra: 300ms }]
-          """, "run", "--seed", seed)
-      XCTAssertTrue(found.contains(/median write[^.]*slowed-down disk/), found)
-      XCTAssertFalse(found.contains("nearest"), found)
+          """, seed: seed)
+      let cause = try found.finding(.of(.write, .fault)).cause
+      XCTAssertEqual(cause?.kind, .queue(.slowDisk), found.summary)
     }
   }
 
   func testOnlyClientsThatStayWithTheirMemberWaitForTheirTimeout() throws {
     for (policy, waits) in [("nearest", true), ("leader", false), ("roundRobin", false)] {
-      let found = try printedVerdict(
+      let found = try Analysis(
         Self.threeRegions + """
           load: { from: us-east-1, members: \(policy), arrivals: { poisson: 20/s } }
           faults: [{ at: 20s, for: 30s, kind: pause, target: leader }]
           """)
-      XCTAssertEqual(found.contains("until they time out"), waits, found)
+      XCTAssertEqual(found.names(.stage(.clientTimeout)), waits, found.summary)
       // A shorter election would not end the wait for that timeout.
-      XCTAssertEqual(found.contains("groups.electionTimeout"), !waits, found)
+      XCTAssertEqual(found.keys.contains("groups.electionTimeout"), !waits, found.summary)
     }
   }
 
@@ -84,22 +86,22 @@ final class ClientWaitTests: XCTestCase {
       var named: Set<String> = []
       // With some seeds, the new leader commits a write that was in flight, which frees its client.
       for seed in UInt64(1)...2 {
-        let waits = try XCTUnwrap(PrintedReport.of(text, seed: seed).cause(of: "apiDowntime"))
-        let shorter = try PrintedReport.of(text, ["\(key)=\(change)"], seed: seed)
-        let helps = try XCTUnwrap(shorter.cause(of: "apiDowntime")).total < waits.total / 10 * 9
-        let settings = waits.parts.compactMap(\.setting)
+        let waits = try Analysis(text, seed: seed).breakdown(.apiDowntime)
+        let shorter = try Analysis(text, ["\(key)=\(change)"], seed: seed)
+        let helps = try shorter.breakdown(.apiDowntime).total < waits.total / 10 * 9
+        let settings = waits.parts.compactMap(\.cause.setting?.rawValue)
         XCTAssertEqual(settings, [helps ? key : "groups.electionTimeout"], "seed \(seed)")
         named.formUnion(settings)
       }
       XCTAssertEqual(named, [key, "groups.electionTimeout"])
     }
-    let pinned = try printedVerdict(
+    let pinned = try Analysis(
       Self.threeRegions + """
         load: { from: us-west-2, member: us-east-1a, arrivals: { poisson: 20/s } }
         faults: [{ at: 20s, for: 10s, kind: crash, target: leader }]
         """)
-    XCTAssertTrue(pinned.contains("the followers' wait for the election timeout"), pinned)
-    XCTAssertFalse(pinned.contains("groups.electionTimeout"), pinned)
+    pinned.expect(.stage(.detection))
+    XCTAssertFalse(pinned.keys.contains("groups.electionTimeout"))
   }
 
   func testASerializableReadThatLeavesItsRegionWaitsForTheRoundTrip() throws {
@@ -109,16 +111,16 @@ final class ClientWaitTests: XCTestCase {
         faults: [{ at: 20s, for: 30s, \(fault) }]
         """
     }
-    let crash = try printedVerdict(text(fault: "kind: crash, target: eu-west-1"))
-    XCTAssertTrue(crash.contains("because of the round trip to a member in another"), crash)
+    let crash = try Analysis(text(fault: "kind: crash, target: eu-west-1"))
+    XCTAssertTrue(crash.blamed.contains { $0.detail == .remoteMemberTrip }, crash.summary)
     // Reads that are always remote are not slowed down by their usual round trip.
     let delay = text(fault: "kind: linkDelay, between: [us-east-1, eu-west-1], rtt: 120ms")
-    let slow = try printedVerdict(delay, "run", "--set", "load.member=us-east-1a")
-    XCTAssertTrue(slow.contains("because of the delay that the fault adds"), slow)
+    let slow = try Analysis(delay, ["load.member=us-east-1a"])
+    XCTAssertEqual(try slow.finding().cause?.kind, .blocker(.linkDelay), slow.summary)
   }
 
   func testARepeatedReadWaitsForWhatHasFailedItsFirstAttempt() throws {
-    let report = try PrintedReport.of(
+    let found = try Analysis(
       Self.threeRegions + """
         load:
           - { from: us-east-1, operation: linearizableGet, members: roundRobin,
@@ -126,32 +128,33 @@ final class ClientWaitTests: XCTestCase {
           - { from: us-east-1, members: roundRobin, arrivals: { poisson: 20/s } }
         steps: [{ at: 20s, do: defragment, takes: 8s }]
         """)
-    let waits = try XCTUnwrap(report.cause(of: "readTailInFault"), report.screen)
-    let blocked = try XCTUnwrap(waits.parts.first { $0.cause.contains("defragmentation") })
+    let waits = try found.breakdown(.of(.read, .fault, isTail: true))
+    let blocked = try XCTUnwrap(waits.parts.first { $0.cause.detail == .blockedBackend })
     XCTAssertGreaterThan(blocked.amount, waits.total / 10 * 9)
   }
 
   func testAKeepaliveThatNeedsANewConnectionWaitsOneMoreRoundTrip() throws {
     // The member closes its idle connection after 5 s, and the holder renews every 10 s.
-    let report = try PrintedReport.of(
+    let found = try Analysis(
       Self.threeRegions
         + "load: { from: eu-west-1, operation: lease, clients: 1, lease: { ttl: 30s } }")
-    let parts = try XCTUnwrap(report.cause(of: "keepAliveMedian"), report.screen).parts
-    let handshake = try XCTUnwrap(parts.first { $0.cause.contains("the connection that a member") })
-    XCTAssertEqual(Double(handshake.amount), 68e6, accuracy: 7e6)
+    let handshake = try found.breakdown(.of(.keepAlive, .normal)).amount(of: .newConnection)
+    XCTAssertEqual(Double(handshake), 68e6, accuracy: 7e6)
   }
 
   func testEvenAFewFailedRequestsHaveACause() throws {
-    let found = try printedVerdict(
+    let found = try Analysis(
       Self.threeRegions + """
         load: { from: us-west-2, clients: 4 }
         faults: [{ at: 20s, for: 30s, kind: crash, target: us-west-2 }]
         """)
-    XCTAssertTrue(found.contains(/0\.\d+% of the API requests fail, because/), found)
+    let failed = try found.finding(.requestsFailedInFault)
+    XCTAssertLessThan(try XCTUnwrap(failed.figure.value), 10_000)
+    XCTAssertNotNil(failed.cause)
   }
 
   func testAQueueTowardALostRegionDoesNotExplainTheDowntime() throws {
-    let found = try printedVerdict(
+    let found = try Analysis(
       """
       duration: 40s
       regions: [us-east-1, us-east-2, us-west-2]
@@ -160,17 +163,9 @@ final class ClientWaitTests: XCTestCase {
       load: { from: us-east-2, members: leader, arrivals: { poisson: 30/s } }
       faults: [{ at: 20s, kind: regionLoss, region: us-east-1 }]
       """)
-    XCTAssertTrue(found.contains("the election of a new leader"), found)
-    XCTAssertFalse(found.contains("to us-east-1"), found)
-  }
-
-  func testRequestsThatFailOutsideTheDowntimeAreOnTheFirstScreen() throws {
-    // Behind such a disk, some writes succeed all the time, so the downtime is short.
-    let found = try printedVerdict(
-      Self.threeRegions + """
-        load: { from: everywhere, arrivals: { poisson: 20/s } }
-        faults: [{ at: 10s, for: 50s, kind: slowDisk, target: leader, extra: 3s }]
-        """)
-    XCTAssertTrue(found.contains(/\d\d% of the API requests sent from us-east-1 fail/), found)
+    found.expect(.stage(.election))
+    for case .queue(_, let place) in found.named.compactMap(\.detail) {
+      XCTAssertFalse(place.ends.contains("us-east-1"), found.summary)
+    }
   }
 }

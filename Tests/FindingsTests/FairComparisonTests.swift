@@ -7,7 +7,6 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimFindings
-@testable import FedsimReporting
 @testable import FedsimScenarioFormat
 
 /// A comparison ranks designs under the same faults, and its rows of normal operation exclude them.
@@ -97,18 +96,20 @@ final class FairComparisonTests: XCTestCase {
 
   func testAPartitionCountsAndDifferentFaultsHaveNoOverallWinner() throws {
     try LongRun.require()
-    func verdict(_ lengths: [Int]) throws -> String {
+    func comparison(_ lengths: [Int]) throws -> ComparisonFindings {
       let outcomes = try zip([Self.local, Self.stretched], lengths).map { design, length in
         let faults = "faults: [{ at: 5s, for: \(length)s, kind: partition, isolate: us-east-1 }]"
         return try plan(Self.regions + Self.load + design + faults).simulated(seed: 1)
       }
-      return ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
+      return ComparisonFindings(outcomes)
     }
-    let same = try verdict([10, 10])
-    XCTAssertTrue(same.contains("Wide does better on the API downtime"), same)
-    let different = try verdict([10, 5])
-    XCTAssertTrue(
-      different.contains("different faults") && !different.contains("does better"), different)
+    let same = try comparison([10, 10]).ranking
+    XCTAssertEqual(same.winners, [1])
+    XCTAssertEqual(same.leads.first?.row, .apiDowntime)
+    XCTAssertTrue(same.isTradeOff)
+    let different = try comparison([10, 5])
+    XCTAssertFalse(different.table.isComparable.failures)
+    XCTAssertEqual(different.table.best(in: .apiDowntime), [])
   }
 
   func testOfTwoDesignsThatStayDownTheOneThatLosesFewerRegionsDoesBetter() throws {
@@ -119,9 +120,9 @@ final class FairComparisonTests: XCTestCase {
     let outcomes = try [Self.local, Self.stretched].map {
       try plan(Self.regions + $0 + rest).simulated(seed: 1)
     }
-    let verdict = ReportSummary(outcomes).verdict().sentences.joined(separator: " ")
-    XCTAssertTrue(verdict.contains("In local, 2 regions do not recover"), verdict)
-    XCTAssertFalse(verdict.contains("Local does better"), verdict)
+    let found = ComparisonFindings(outcomes)
+    XCTAssertEqual(found.table.cards.map { $0[.regionsNotRecovered]?.value }, [2, 1])
+    XCTAssertEqual(found.ranking.winners, [1])
   }
 
   func testSwappingTwoDesignsSwapsTheResult() throws {
@@ -133,16 +134,17 @@ final class FairComparisonTests: XCTestCase {
       (outcomes[0].name, outcomes[1].name) = ("one", "other")
       let context = "\(design.text)\n\(rival.text)"
       XCTAssertTrue(outcomes.haveSameFaults, context)
-      let summaries = [outcomes, outcomes.reversed()].map { ReportSummary($0) }
-      let (table, swapped) = (summaries[0].table, summaries[1].table)
+      let found = [outcomes, outcomes.reversed()].map { ComparisonFindings($0) }
+      let (table, swapped) = (found[0].table, found[1].table)
       for row in ScoreRow.allCases {
         XCTAssertEqual(
           table.best(in: row).map { 1 - $0 }, swapped.best(in: row), "\(row) \(context)")
       }
       XCTAssertEqual(table.isComparable.failures, table.isComparable.normal, context)
-      // The first sentence names the winner.
-      let rankings = summaries.map { $0.verdict().lead.prefix { $0 != "." } }
-      XCTAssertEqual(rankings[0], rankings[1], context)
+      let (ranking, other) = (found[0].ranking, found[1].ranking)
+      XCTAssertEqual(ranking.winners.map { 1 - $0 }, other.winners, context)
+      XCTAssertEqual(ranking.leads.first?.row, other.leads.first?.row, context)
+      XCTAssertEqual(ranking.isTradeOff, other.isTradeOff, context)
     }
   }
 
@@ -193,11 +195,11 @@ final class FairComparisonTests: XCTestCase {
       let outcomes = try [Self.stretched, federated].map {
         try plan(Self.regions + load + $0 + faults).simulated(seed: 1)
       }
-      let summary = ReportSummary(outcomes)
-      XCTAssertLessThan(summary.table.cards[1][.staleReads]?.value ?? .max, 120_000)
-      let verdict = summary.verdict().sentences.joined(separator: " ")
-      XCTAssertTrue(
-        verdict.contains(/does better on .* price is that local takes .* to synchronize/), verdict)
+      let found = ComparisonFindings(outcomes)
+      XCTAssertLessThan(found.table.cards[1][.staleReads]?.value ?? .max, 120_000)
+      XCTAssertEqual(found.ranking.winners, [1])
+      XCTAssertTrue(found.ranking.isTradeOff)
+      XCTAssertTrue(found.prices.contains { $0 == (.lagMedian, 1) })
     }
   }
 

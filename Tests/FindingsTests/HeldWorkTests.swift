@@ -1,6 +1,10 @@
+import FedsimResults
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
+
+@testable import FedsimFindings
+@testable import FedsimScorecards
 
 /// The lag of a change whose Work the hub holds back is explained by that hold.
 final class HeldWorkTests: XCTestCase {
@@ -23,98 +27,100 @@ final class HeldWorkTests: XCTestCase {
       """
   }
 
-  private func report(_ system: String, fault: String? = nil, deletes: Bool = false) throws
-    -> PrintedReport
+  private func analysis(_ system: String, fault: String? = nil, deletes: Bool = false) throws
+    -> Analysis
   {
-    try PrintedReport.of(scenario(system, fault: fault, deletes: deletes))
-  }
-
-  /// Returns the time in the figure of `row` whose cause contains `words`.
-  private func time(of words: String, in row: String, _ report: PrintedReport) throws -> Int64 {
-    let parts = try XCTUnwrap(report.cause(of: row), report.screen).parts
-    return parts.filter { $0.cause.contains(words) }.reduce(0) { $0 + Int64($1.amount) }
+    try Analysis(scenario(system, fault: fault, deletes: deletes))
   }
 
   func testTheThirdWaveWaitsForTwoSoakTimesAndNotForTheRateLimit() throws {
-    let report = try report("preset: karmada-push, placement: { wave: 1, soak: 20s }")
+    let found = try analysis("preset: karmada-push, placement: { wave: 1, soak: 20s }")
     // Some changes have not arrived when the run ends, and some are overtaken by the next one.
-    let soak = try time(of: "soak time", in: "lagMedian", report)
+    let soak = try found.breakdown(.lagMedian).amount(of: .lag(.soak))
     XCTAssertEqual(soak, 40 * Self.second, accuracy: 5 * Self.second)
-    XCTAssertLessThan(try time(of: "rate limit", in: "lagMedian", report), Self.second)
-  }
-
-  func testATraceNamesTheSoakTimeAsTheReportDoes() throws {
-    let system = "strategy: hubPull, placement: { wave: 1, soak: 10s }"
-    let output = try Programs.fastest().output(
-      of: ["trace", "-"], input: scenario(system, fault: nil, deletes: false))
-    let words = String(decoding: output, as: UTF8.self).split(whereSeparator: \.isWhitespace)
-    let trace = words.joined(separator: " ")
-    XCTAssertTrue(trace.contains("eu-central-1 is held up 20 s by the soak time"), trace)
+    let limits: [LagCause] = [.hubWriteLimit, .callLimit, .copyWriteLimit, .exportLimit]
+    let waits = try found.breakdown(.lagMedian)
+    XCTAssertLessThan(limits.map { waits.amount(of: .lag($0)) }.reduce(0, +), Self.second)
   }
 
   func testAnEarlierWaveWaitsForTheReportOfALaterOneThatIsCutOff() throws {
     let cut = "for: 90s, kind: partition, isolate: eu-central-1"
-    let report = try report("preset: ocm, placement: { wave: 2, soak: 5s }", fault: cut)
-    XCTAssertGreaterThan(try time(of: "report", in: "lagAmongOthers", report), 60 * Self.second)
-    XCTAssertLessThanOrEqual(try time(of: "soak", in: "lagAmongOthers", report), 5 * Self.second)
+    let found = try analysis("preset: ocm, placement: { wave: 2, soak: 5s }", fault: cut)
+    XCTAssertGreaterThan(
+      try found.breakdown(.lagAmongOthers).amount(of: .lag(.rollout)), 60 * Self.second)
+    XCTAssertLessThanOrEqual(
+      try found.breakdown(.lagAmongOthers).amount(of: .lag(.soak)), 5 * Self.second)
   }
 
   func testALaterWaveIsNotBlamedOnTheWorkersThatCallAnEarlierOne() throws {
     let system = "preset: karmada-push, evictAfter: 45s, placement: { wave: 1 }"
-    let report = try report(system, fault: "for: 150s, kind: partition, isolate: us-west-2")
-    XCTAssertGreaterThan(try time(of: "report", in: "lagAmongOthers", report), 45 * Self.second)
-    XCTAssertLessThan(try time(of: "worker", in: "lagAmongOthers", report), 5 * Self.second)
+    let found = try analysis(system, fault: "for: 150s, kind: partition, isolate: us-west-2")
+    XCTAssertGreaterThan(
+      try found.breakdown(.lagAmongOthers).amount(of: .lag(.rollout)), 45 * Self.second)
+    XCTAssertLessThan(
+      try found.breakdown(.lagAmongOthers).amount(of: .lag(.workers)), 5 * Self.second)
   }
 
   func testTheCauseOfLaterWavesIsNotClaimedForTheWaveThatIsCutOff() throws {
     let system = "preset: karmada-push, controllers: { writes: 10000/s }, placement: { wave: 1 }"
-    let report = try report(system, fault: "for: 60s, kind: partition, isolate: us-west-2")
-    XCTAssertTrue(report.answer.contains("staged rollout"), report.answer)
-    XCTAssertFalse(report.answer.contains("every receiving region"), report.answer)
+    let found = try analysis(system, fault: "for: 60s, kind: partition, isolate: us-west-2")
+    found.expect(.lag(.rollout))
+    let lag = try found.finding(.lagLongest).figure
+    XCTAssertTrue(!lag.isEverywhere || lag.isLagWithSeveralCauses(in: found.outcome))
   }
 
   func testAHealthyMemberIsNotSaidToBeDownWhileTheHubIs() throws {
     let outage = "for: 100s, kind: regionLoss, region: us-east-1"
-    let report = try report("strategy: hubPull, placement: { wave: 1, soak: 8s }", fault: outage)
-    let answer = report.answer.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    XCTAssertTrue(answer.contains("outage of their source"), answer)
-    XCTAssertFalse(answer.contains("an outage of its cluster"), answer)
+    let found = try analysis("strategy: hubPull, placement: { wave: 1, soak: 8s }", fault: outage)
+    XCTAssertEqual(found.isReceiverDown, false, found.summary)
   }
 
   func testAnOutageAndTheCrashOfAnAgentAreTwoCauses() throws {
     let loss = "for: 10s, kind: regionLoss, region: eu-west-1"
     let crash = "at: 45s, for: 100s, kind: crash, process: agent, target: eu-west-1"
-    let report = try report("preset: ocm", fault: "\(loss) }, { \(crash)")
-    XCTAssertLessThan(try time(of: "the outage of", in: "lagLongest", report), 11 * Self.second)
-    XCTAssertGreaterThan(try time(of: "controllers", in: "lagLongest", report), 90 * Self.second)
+    let found = try analysis("preset: ocm", fault: "\(loss) }, { \(crash)")
+    let parts = try found.breakdown(.lagLongest).parts
+    let cluster = ClusterRole.member("eu-west-1")
+    XCTAssertLessThan(
+      parts.filter { $0.cause.detail == .clusterDown(cluster) }.sum, 11 * Self.second)
+    XCTAssertGreaterThan(
+      parts.filter { $0.cause.detail == .controllersDown(cluster) }.sum, 90 * Self.second)
   }
 
   func testAShortOutageIsNotBlamedForALongSoakTime() throws {
     let outage = "for: 10s, kind: regionLoss, region: eu-central-1"
     let system = "preset: karmada-push, placement: { wave: 1, soak: 30s }"
-    let answer = try report(system, fault: outage).answer
-    XCTAssertFalse(answer.contains("Changes for"), answer)
+    XCTAssertNil(try analysis(system, fault: outage).isReceiverDown)
   }
 
   func testAWatchWithNothingToCarryIsNotCalledDead() throws {
     let cut = "for: 60s, kind: partition, isolate: eu-central-1"
-    let report = try report("preset: karmada-pull, placement: { wave: 1 }", fault: cut)
-    XCTAssertEqual(try time(of: "dead watch", in: "lagAmongOthers", report), 0)
+    let found = try analysis("preset: karmada-pull, placement: { wave: 1 }", fault: cut)
+    XCTAssertEqual(try found.breakdown(.lagAmongOthers).amount(of: .lag(.deadStream)), 0)
   }
 
   func testAnObjectThatIsCreatedAgainDoesNotWaitForRoundTrips() throws {
     let cut = "for: 100s, kind: partition, isolate: eu-central-1"
-    let report = try report("preset: karmada-push, evictAfter: 10s", fault: cut, deletes: true)
-    for words in ["round trips", "not explained"] {
-      XCTAssertLessThan(try time(of: words, in: "lagAmongOthers", report), Self.second)
+    let found = try analysis("preset: karmada-push, evictAfter: 10s", fault: cut, deletes: true)
+    for kind: CauseKind in [.lag(.transit), .unexplainedTime] {
+      XCTAssertLessThan(try found.breakdown(.lagAmongOthers).amount(of: kind), Self.second)
     }
   }
 
   func testAHealthyClusterDoesNotLackAnObjectThatIsBeingDeleted() throws {
     let placement = "placement: { only: [us-west-2, eu-west-1], deletion: foreground }"
-    let report = try report(
+    let found = try analysis(
       "preset: karmada-pull, \(placement)", fault: "kind: partition, isolate: us-west-2",
       deletes: true)
-    XCTAssertNil(report.cause(of: "lagAmongOthers"), report.screen)
+    XCTAssertFalse(found.card.showsHarm(.lagAmongOthers), found.summary)
+  }
+}
+
+extension Analysis {
+  /// Whether the longest lag is excused by an outage of its receiver, and not of its source; nil if
+  /// it is not excused.
+  fileprivate var isReceiverDown: Bool? {
+    for case .lagToDownCluster(_, let isReceiverDown) in remarks { return isReceiverDown }
+    return nil
   }
 }

@@ -1,10 +1,10 @@
 import FedsimResults
-import FedsimScenarioFormat
+import FedsimScorecards
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-@testable import FedsimScorecards
+@testable import FedsimFindings
 
 /// Of several waits, a verdict blames the one that ends the outage.
 final class LastWaitTests: XCTestCase {
@@ -20,43 +20,47 @@ final class LastWaitTests: XCTestCase {
     """
   private static let onlyReplica: [String] = ["services.db.replicas=1", "services.db.volumes=true"]
 
-  private func blamed(_ row: String, _ overrides: [String]) throws -> PrintedReport.Cause.Part {
-    let cause = try XCTUnwrap(PrintedReport.of(Self.zoneLoss, overrides).cause(of: row))
-    return cause.parts[cause.main]
+  /// Returns the main part of the breakdown of `row`, and the key that a report may print for it.
+  private func blamed(_ row: ScoreRow, _ overrides: [String]) throws -> (
+    part: Breakdown.Part, setting: String?
+  ) {
+    let found = try Analysis(Self.zoneLoss, overrides)
+    let breakdown = try found.breakdown(row)
+    return (breakdown.parts[breakdown.main], breakdown.cause.setting(in: found.outcome))
   }
 
   func testAZoneLossEndsWithTheGracePeriod() throws {
     try LongRun.require()
-    XCTAssertEqual(try blamed("callDowntime", []).setting, "kubernetes.nodeGrace")
+    XCTAssertEqual(try blamed(.callDowntime, []).setting, "kubernetes.nodeGrace")
   }
 
   func testAKeyThatIsUpToTheProviderIsNotPrinted() throws {
     try LongRun.require()
-    let part = try blamed("callDowntime", ["kubernetes.controlPlane=managed:aws:us-east-1"])
-    XCTAssertTrue(part.cause.contains("grace period"), part.cause)
-    XCTAssertNil(part.setting)
+    let (part, key) = try blamed(.callDowntime, ["kubernetes.controlPlane=managed:aws:us-east-1"])
+    XCTAssertEqual(part.cause.kind, .blocker(.grace))
+    XCTAssertNil(key)
   }
 
   func testTheOrderOfDependenciesDoesNotMatter() throws {
     try LongRun.require()
     let parts = try [#"["cart","db"]"#, #"["db","cart"]"#].map {
       try blamed(
-        "callDowntime", Self.onlyReplica + ["services.web.dependsOn=\($0)", "faults.0.for=85s"])
+        .callDowntime, Self.onlyReplica + ["services.web.dependsOn=\($0)", "faults.0.for=85s"])
     }
     XCTAssertEqual(parts.map(\.setting), ["services.db.replication", "services.db.replication"])
-    XCTAssertEqual(parts[0].amount, parts[1].amount, accuracy: 2_000_000_000)
+    XCTAssertEqual(parts[0].part.amount, parts[1].part.amount, accuracy: 2_000_000_000)
   }
 
   func testTwoWaitsThatEndTogetherHaveNoKey() throws {
     try LongRun.require()
     let both = Self.onlyReplica + Self.onlyReplica.map { $0.replacing("db", with: "cart") }
-    XCTAssertNil(try blamed("callDowntime", both).setting)
+    XCTAssertNil(try blamed(.callDowntime, both).setting)
   }
 
   func testNoTimerIsBlamedForAPodThatHasNowhereToGo() throws {
     try LongRun.require()
-    let part = try blamed("podsMissingFor", Self.onlyReplica + ["kubernetes.toleration=1s"])
-    XCTAssertEqual(part.cause, "a volume in a zone without ready nodes")
+    let (part, _) = try blamed(.podsMissingFor, Self.onlyReplica + ["kubernetes.toleration=1s"])
+    XCTAssertEqual(part.cause.kind, .blocker(.volumeZone))
   }
 
   func testServicesThatShareAnOutageAreAllNamed() throws {
@@ -65,39 +69,9 @@ final class LastWaitTests: XCTestCase {
       #"{"name":"\#($0)","service":"\#($0)","from":"aws:us-east-1","operation":"call","#
         + #""arrivals":{"poisson":"5/s"}}"#
     }
-    let report = try PrintedReport.of(
+    let found = try Analysis(
       Self.zoneLoss,
       Self.onlyReplica + ["services.cart.dependsOn=db", "load=[\(loads.joined(separator: ","))]"])
-    XCTAssertTrue(report.verdict[0].hasPrefix("Users of cart and web are down"), report.screen)
-  }
-
-  func testEveryRowWithAHarmHasOneWeight() {
-    for row in ScoreRow.allCases where row.declaration.harm != nil {
-      XCTAssertEqual(ScoreRow.weights.count { $0.row == row }, 1, row.rawValue)
-    }
-  }
-
-  func testEverySettingIsAKeyAndEveryTuningFitsItsKey() {
-    let facts: [Setting] = [
-      .isManaged, .hostedNear, .connectionsEndAt, .tooFewConnections, .hasRandomLeader, .loadPeriod,
-      .memberLabel,
-    ]
-    let shortNames: [Setting] = [.rtt, .bandwidth, .window, .loss]
-    for setting in Setting.allCases where !(facts + shortNames).contains(setting) {
-      var objects = [ScenarioSchema.root]
-      for name in setting.path().split(separator: ".") {
-        let field = objects.flatMap { $0.fields(variant: nil) }.first { $0.key == name }
-        XCTAssertNotNil(field, setting.rawValue)
-        objects = field?.type.objects ?? []
-      }
-    }
-    for (path, field) in ScenarioSchema.tunableKeys {
-      for tuning in field.tunings {
-        XCTAssertNotEqual(tuning.words + field.flag, "", path)
-        if case .choice(let names) = field.type {
-          XCTAssertTrue(names.contains(tuning.value(after: nil)), path)
-        }
-      }
-    }
+    XCTAssertEqual(try found.finding().place, .users(.services(["cart", "web"]), .only))
   }
 }

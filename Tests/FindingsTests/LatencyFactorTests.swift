@@ -6,7 +6,6 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimFindings
-@testable import FedsimReporting
 
 /// Who follows the advice of WHY gets what it promises: the part that it names shrinks, and the
 /// latency with it.

@@ -1,8 +1,12 @@
+import FedsimResults
+import FedsimScorecards
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-/// A verdict names what was measured in the period and the place of its harm, or else no cause.
+@testable import FedsimFindings
+
+/// A finding names what was measured in the period and the place of its harm, or else no cause.
 final class OrdinaryCauseTests: XCTestCase {
   private static let cutMember: String = """
     duration: 50s
@@ -14,25 +18,11 @@ final class OrdinaryCauseTests: XCTestCase {
 
   override func setUpWithError() throws { try LongRun.require() }
 
-  /// Returns the first screen on one line.
-  private func screen(_ yaml: String, _ overrides: String..., options: [String] = []) throws
-    -> String
-  {
-    let arguments = ["run", "-", "--seeds", "1"] + overrides.flatMap { ["--set", $0] } + options
-    let output = try Programs.fastest().output(of: arguments, input: yaml)
-    return String(decoding: output, as: UTF8.self).replacing(/[\s\\]+/, with: " ")
-  }
-
-  private func check(_ screen: String, has right: String, not wrong: String, line: UInt = #line) {
-    XCTAssertTrue(screen.contains(right), screen, line: line)
-    XCTAssertFalse(screen.contains(wrong), screen, line: line)
-  }
-
   func testAMemberThatIsCutOffExplainsPartialAndTotalFailures() throws {
     for policy in ["roundRobin", "nearestOnly"] {
-      check(
-        try screen(Self.cutMember, "load.members=\(policy)"), has: "dc-a, which is cut off",
-        not: "election")
+      let found = try Analysis(Self.cutMember, ["load.members=\(policy)"])
+      found.expect(.stage(.memberCutOff), not: CauseKind.elections)
+      XCTAssertTrue(found.names(detail: .member(.memberCutOff, "dc-a")), policy)
     }
   }
 
@@ -48,9 +38,9 @@ final class OrdinaryCauseTests: XCTestCase {
         - { at: 20s, for: 40s, kind: crash, group: wide, target: us-east-2 }
       """
     // The member in Oregon now completes every quorum, which slows down all regions alike.
-    let screen = try screen(text)
-    let sentence = /median API write in us-east-2 [^.]* because of the round trip for a quorum/
-    XCTAssertTrue(screen.contains(sentence), screen)
+    let slow = try Analysis(text).finding(.of(.write, .fault))
+    XCTAssertEqual(slow.figure.region, "aws:us-east-2")
+    XCTAssertEqual(slow.cause?.kind, .latency(.replication))
   }
 
   func testClientsLeasesAndProceduresHaveTheirCauses() throws {
@@ -68,32 +58,33 @@ final class OrdinaryCauseTests: XCTestCase {
       groups: [{ name: etcd, members: { dc: 3 }, leader: dc-a }]
 
       """
-    let rows: [(loads: String, events: String, right: String, wrong: String)] = [
-      (puts, crash, "gRPC's backoff", "streams"),
+    let rows: [(loads: String, events: String, right: CauseKind, wrong: [CauseKind])] = [
+      (puts, crash, .stage(.clientBackoff), [.stage(.gracefulStop)]),
+      ("\(puts), \(holders)", restart, .stage(.gracefulStop), CauseKind.elections),
       (
-        "\(puts), \(holders)", restart, "a stopping member that waits for its open streams",
-        "election"
+        holders, pause, .renewal(.silentLeader),
+        [.stage(.clientBackoff), .renewal(.clientBackoff), .slowResponses]
       ),
-      (holders, pause, "renewals that wait for an unresponsive leader", "backoff"),
-      (holders, pause, "No keepalive succeeds", "slow responses"),
-      ("\(puts), \(watcher)", "", "watchers that read events too slowly", "relist"),
+      ("\(puts), \(watcher)", "", .latency(.fanOut), [.lag(.relist)]),
     ]
     for (loads, events, right, wrong) in rows {
-      check(try screen("\(base)load: [\(loads)]\n\(events)"), has: right, not: wrong)
+      let found = try Analysis("\(base)load: [\(loads)]\n\(events)")
+      found.expect(right, not: wrong)
+      XCTAssertEqual(
+        found.causes.isOutageOfKeepalives && found.card.showsHarm(.apiDowntime), events == pause)
+      XCTAssertEqual(found.names(detail: .slowWatchers), events.isEmpty)
     }
     // After a defragmentation, the alarm returns only because the database fills again.
-    for first in ["", "{ at: 30s, do: defragment }, "] {
-      let text = try screen(
-        "\(base)load: [\(puts)]\nsteps: [\(first){ at: 32s, do: disarmAlarm }]",
-        "load.valueSize=50kB",
-        "groups.quota=1MB", "groups.compactEvery=8s")
-      XCTAssertEqual(text.contains("`defragment` every member"), first.isEmpty, text)
-      XCTAssertFalse(text.contains("then run `disarmAlarm`"), text)
+    let (defragment, disarm) = ("{ at: 30s, do: defragment }", "{ at: 32s, do: disarmAlarm }")
+    for steps in [[disarm], [defragment, disarm], [defragment]] {
+      let found = try Analysis(
+        "\(base)load: [\(puts)]\nsteps: [\(steps.joined(separator: ", "))]",
+        ["load.valueSize=50kB", "groups.quota=1MB", "groups.compactEvery=8s"])
+      let returns = found.remarks.contains { if case .returningAlarm = $0 { true } else { false } }
+      let remains = found.remarks.contains { if case .remainingAlarm = $0 { true } else { false } }
+      XCTAssertEqual(returns, steps == [disarm], "\(steps)")
+      XCTAssertEqual(remains, steps == [defragment], "\(steps)")
     }
-    let forgotten = try screen(
-      "\(base)load: [\(puts)]\nsteps: [{ at: 30s, do: defragment }]", "load.valueSize=50kB",
-      "groups.quota=1MB", "groups.compactEvery=8s")
-    check(forgotten, has: "then run `disarmAlarm`", not: "alarm returns")
   }
 
   func testAPIServersBackOffUnlessTheyHaveAnotherMember() throws {
@@ -102,8 +93,15 @@ final class OrdinaryCauseTests: XCTestCase {
       kubernetes: { controlPlane: us-east-1, nodes: 3, rollout: false }
       steps: [{ at: 10s, do: restart }]
       """
-    check(try screen(yaml), has: "API servers reconnect up to", not: "quorum")
-    check(try screen(yaml, "kubernetes.etcdServers=all"), has: "No request fails", not: "backoff")
+    let pinned = try Analysis(yaml)
+    guard case .lateConnections(let late) = pinned.outcome.lateConnections.first else {
+      return XCTFail(pinned.summary)
+    }
+    XCTAssertTrue(late.areOfAPIServers && late.backoff != nil)
+    XCTAssertFalse(pinned.card.harms.isEmpty || pinned.names(.blocker(.noQuorum)), pinned.summary)
+    let free = try Analysis(yaml, ["kubernetes.etcdServers=all"])
+    XCTAssertEqual(free.card.harms, [])
+    XCTAssertTrue(free.remarks.isEmpty, free.summary)
   }
 
   func testAWatchThatItsLinkCannotCarryBlamesThatLink() throws {
@@ -115,9 +113,10 @@ final class OrdinaryCauseTests: XCTestCase {
         - { name: writes, from: a, valueSize: 40kB, arrivals: { fixed: 20/s } }
         - { name: watch, from: b, operation: watch, objects: any, clients: 1 }
       """
-    check(try screen(yaml, "network.loss=3%"), has: "packet loss", not: "CPU")
-    let narrow = try screen(yaml, "network.loss=0.0001%", "network.window=16KiB")
-    check(narrow, has: "TCP window", not: "packet loss")
+    try Analysis(yaml, ["network.loss=3%"])
+      .expect(.queue(.packetLoss), not: [.queue(.processor), .queue(.largeValues)])
+    try Analysis(yaml, ["network.loss=0.0001%", "network.window=16KiB"])
+      .expect(.queue(.window), not: [.queue(.packetLoss)])
   }
 
   func testAWatcherAtAnotherMemberDoesNotHideTheTripToTheLeader() throws {
@@ -129,7 +128,7 @@ final class OrdinaryCauseTests: XCTestCase {
         - { name: watch, from: b, operation: watch, objects: any, clients: 1, member: a-a }
         - { name: writes, from: b, arrivals: { fixed: 30/s } }
       """
-    check(try screen(yaml), has: "round trip to the etcd leader", not: "delays on the way")
+    try Analysis(yaml).expect(.latency(.leaderTrip), not: [.unexplainedTime])
   }
 
   func testRetransmissionExplainsShortCutsAndTheWaitAfterLongOnes() throws {
@@ -141,13 +140,23 @@ final class OrdinaryCauseTests: XCTestCase {
         load: [{ from: b, members: nearestOnly, arrivals: { poisson: 30/s } }]
         faults: [{ at: 10s, for: 250ms, kind: partition, isolate: b }]
         """
-      check(try screen(yaml), has: "TCP", not: "election")
-      check(
-        try screen(yaml, "faults.0.for=11s"), has: "wait for TCP", not: "were lost")
-      check(try screen(yaml, "faults.0.for=3s"), has: "wait for TCP", not: "time out")
+      let timeouts: [CauseKind] = [
+        .stage(.clientTimeout), .stage(.lostUntilClientTimeout), .stage(.lostUntilServerTimeout),
+      ]
+      let wrong = [
+        "250ms": CauseKind.elections, "11s": [.stage(.lostRequest)], "3s": timeouts,
+      ]
+      for length in ["250ms", "11s", "3s"] {
+        let found = try Analysis(yaml, ["faults.0.for=\(length)"])
+        // A cut between two members stalls their connection, and any other that of the clients.
+        let isOfClients = members == "a: 3" && length != "250ms"
+        found.expect(
+          isOfClients ? .stage(.clientRetransmission) : .blocker(.reconnecting),
+          not: wrong[length] ?? [])
+      }
       let loss = yaml.replacing(
         "partition, isolate: b", with: "linkLoss, between: [a, b], loss: 100%")
-      check(try screen(loss, "faults.0.for=3s"), has: "packet loss", not: "time out")
+      try Analysis(loss, ["faults.0.for=3s"]).expect(.queue(.packetLoss), not: timeouts)
     }
   }
 
@@ -161,7 +170,7 @@ final class OrdinaryCauseTests: XCTestCase {
         - { at: 10s, for: 6s, kind: partition, isolate: b }
         - { at: 16s, for: 8s, kind: slowDisk, target: a, extra: 700ms }
       """
-    check(try screen(yaml), has: "slowed-down disk", not: "TCP holds")
+    try Analysis(yaml).expect(.queue(.slowDisk), not: [.blocker(.reconnecting)])
   }
 
   func testAPutThatCommitsWithoutAnAnswerIsReported() throws {
@@ -174,8 +183,14 @@ final class OrdinaryCauseTests: XCTestCase {
         - { at: 6s, do: put, object: x, value: blue, from: b, timeout: 1s }
         - { at: 7s, do: put, object: x, value: green, from: a }
       """
-    check(try screen(yaml), has: "and replaces green", not: "is answered")
-    check(try screen(yaml, "faults.0.for=14s"), has: "gets no answer", not: "still commits")
+    for (length, replaced) in [("3s", ["green"]), ("14s", [])] {
+      let outcome = try simulate(yaml: yaml, ["faults.0.for=\(length)"])
+      let run = try XCTUnwrap(ObjectRun.all([outcome], [], shown: [0], names: []).first)
+      let (object, put) = try XCTUnwrap(run.notableRequests.first)
+      XCTAssertFalse(put.isAnswered || run.isUnharmed)
+      XCTAssertEqual(
+        [run.unansweredCommit(of: put, on: object)].compactMap(\.self).map(\.oldValue), replaced)
+    }
   }
 
   func testNoTimerIsBlamedForCandidatesWithOldLogs() throws {
@@ -190,21 +205,25 @@ final class OrdinaryCauseTests: XCTestCase {
         - { at: 10s, kind: partition, from: dc-b, to: [dc-d, dc-e] }
         - { at: 10s, kind: partition, from: dc-d, to: dc-e }
       """
-    check(try screen(yaml), has: "old logs", not: "electionTimeout")
+    let found = try Analysis(yaml)
+    found.expect(.blocker(.oldLog))
+    XCTAssertFalse(found.keys.contains("groups.electionTimeout"), found.summary)
   }
 
   func testARangeIsBlamedForItsOwnTime() throws {
     for operation in ["linearizableRange", "serializableRange"] {
-      let text = try screen(
-        Self.cutMember, "faults=[]", "duration=8s", "load.operation=\(operation)",
-        #"load.keys={"count":8000,"exist":true}"#)
-      check(text, has: "that a range counts", not: "earlier writes")
+      let overrides = [
+        "faults=[]", "duration=8s", "load.operation=\(operation)",
+        #"load.keys={"count":8000,"exist":true}"#,
+      ]
+      try Analysis(Self.cutMember, overrides).expect(.rangeTime, not: [.latency(.apply)])
     }
   }
 
   func testABusyProcessorIsNotBlamedOnCheapRequests() throws {
-    let text = try screen(Self.cutMember, "faults=[]", "groups.processing.message=15ms")
-    check(text, has: "CPU", not: "processing.request")
+    let found = try Analysis(Self.cutMember, ["faults=[]", "groups.processing.message=15ms"])
+    found.expect(.queue(.processor))
+    XCTAssertFalse(found.keys.contains("groups.processing.request"), found.summary)
   }
 
   func testAQueueOfALaterPeriodIsNotBlamed() throws {
@@ -217,8 +236,9 @@ final class OrdinaryCauseTests: XCTestCase {
         - { name: large, from: dc, valueSize: 500kB, during: [30s, 50s], arrivals: { fixed: 3/s } }
       faults: [{ at: 20s, kind: crash, target: dc-c }]
       """
-    let cause = try XCTUnwrap(PrintedReport.of(yaml).cause(of: "writeMedian"))
-    check(cause.sentence, has: "fsync", not: "throughput")
+    let fsyncs: [CauseKind] = [.latency(.leaderDisk), .latency(.followerDisk)]
+    let kind = try Analysis(yaml).breakdown(.writeMedian).cause.kind
+    XCTAssertTrue(fsyncs.contains(kind), kind.name)
   }
 
   func testAFaultIsNotBlamedForAnOverloadAtTheSameTime() throws {
@@ -232,7 +252,7 @@ final class OrdinaryCauseTests: XCTestCase {
             during: [10s, 20s] }
       faults: [{ at: 10s, for: 10s, kind: slowDisk, target: dc-c, extra: 100ms }]
       """
-    check(try PrintedReport.of(yaml).verdict[0], has: "busy CPU", not: "disk")
+    XCTAssertEqual(try Analysis(yaml).finding().cause?.kind, .queue(.processor))
   }
 
   func testALagIsNotBlamedOnALinkThatItsChangesDoNotCross() throws {
@@ -246,7 +266,7 @@ final class OrdinaryCauseTests: XCTestCase {
         - { at: 10s, for: 20s, kind: slowDisk, target: us-west-2, extra: 2s }
         - { at: 10s, for: 20s, kind: linkDelay, between: [us-east-2, us-west-2], rtt: 5s }
       """
-    check(try PrintedReport.of(yaml).verdict[0], has: "slowed-down disk", not: "link")
+    XCTAssertEqual(try Analysis(yaml).finding().cause?.kind, .blocker(.slowDisk))
   }
 
   func testAServiceWithoutAnExportIsNotBlamedOnSynchronization() throws {
@@ -259,7 +279,7 @@ final class OrdinaryCauseTests: XCTestCase {
         services: [{ name: cart, endpoints: { us-east-1: 2 }, exportedAt: { us-east-1: 20s } }]
       load: [{ from: us-west-2, operation: call, arrivals: { poisson: 10/s } }]
       """
-    check(try screen(yaml), has: "cart not being exported", not: "has not reached")
+    try Analysis(yaml).expect(.blocker(.notExported), not: [.blocker(.endpointSync)])
   }
 
   func testServicesThatLoseTheirOnlyReplicasAreOneWait() throws {
@@ -274,28 +294,10 @@ final class OrdinaryCauseTests: XCTestCase {
       load: [{ from: "aws:us-east-1", operation: call, service: web, arrivals: { poisson: 5/s } }]
       faults: [{ at: 5s, for: 240s, kind: zoneLoss, region: "aws:us-east-1", zone: 0 }]
       """
-    let report = try PrintedReport.of(yaml)
-    let cause = try XCTUnwrap(report.cause(of: "callDowntime"))
-    XCTAssertEqual(cause.parts.map(\.amount), [report["callDowntime"]?.value])
-    check(cause.sentence, has: "each of cache, files and sql", not: "`")
-  }
-
-  func testFailuresWithoutEvidenceGetATraceAndNoCause() throws {
-    let text = try screen(Self.cutMember, "faults=[]", "load.timeout=5ms")
-    check(text, has: "--follow write --from dc --at", not: "election")
-  }
-
-  func testAdviceScalesBothTimersAndMovesALeaderBeforeItsRemoval() throws {
-    let yaml = """
-      duration: 40s
-      regions: [dc]
-      groups: [{ name: etcd, members: { dc: 3 }, leader: dc-a, heartbeat: 500ms,
-        electionTimeout: 5s }]
-      load: [{ from: dc, member: dc-b, arrivals: { poisson: 20/s } }]
-      steps: [{ at: 20s, do: removeMember, target: leader }]
-      """
-    let text = try screen(yaml, options: ["--advise"])
-    check(text, has: "move-leader", not: "Nothing clearly")
-    XCTAssertTrue(text.contains("groups.heartbeat="), text)
+    let found = try Analysis(yaml)
+    let waits = try found.breakdown(.callDowntime)
+    XCTAssertEqual(waits.parts.map(\.amount), [found.card[.callDowntime]?.value])
+    XCTAssertEqual(waits.cause.affected, ["cache", "files", "sql"])
+    XCTAssertNil(waits.cause.control(in: found.outcome))
   }
 }

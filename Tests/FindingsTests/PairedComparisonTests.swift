@@ -5,7 +5,6 @@ import FedsimTestSupport
 import XCTest
 
 @testable import FedsimFindings
-@testable import FedsimReporting
 
 /// Changes of random designs whose effect on a comparison is known.
 final class PairedComparisonTests: XCTestCase {
@@ -21,7 +20,7 @@ final class PairedComparisonTests: XCTestCase {
   }
 
   private func winners(_ outcomes: Outcome...) -> [Int] {
-    ReportSummary(outcomes).headline.ranking.winners
+    ComparisonFindings(outcomes).ranking.winners
   }
 
   /// A timeout that only turns slow answers into failures neither wins, nor meets a latency limit
@@ -107,6 +106,6 @@ final class PairedComparisonTests: XCTestCase {
       "groups: [{ name: local, perRegion: 1 }]\n"
         + "federation: { strategy: peerWatch, conflicts: lastWriter }",
     ].map { try outcome(common + $0, [], seeds: 1...2) }
-    XCTAssertEqual(ReportSummary(designs).table.best(in: .lostUpdates), [0])
+    XCTAssertEqual(ScorecardTable(designs).best(in: .lostUpdates), [0])
   }
 }

@@ -1,89 +1,37 @@
+import FedsimResults
+import FedsimScorecards
 import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-/// A report leads with the harm that matters, and gives its true cause and its scope.
+@testable import FedsimFindings
+
+/// The first finding is about the harm that matters, and has its true cause and its scope.
 final class RankedHarmTests: XCTestCase {
-  private let timers: String =
-    "podsPerNode: 0, nodeGrace: 20s, toleration: 10s, rollout: false, "
-    + "etcd: { heartbeat: 500ms, electionTimeout: 2500ms }"
-
-  private func scenario(_ seconds: Int, _ lines: String...) -> String {
-    (["duration: \(seconds)s", "regions: [{ name: a, rtt: { b: 10ms } }, b]"] + lines)
-      .joined(separator: "\n")
-  }
-
-  private func twoClusters(nodes: Int = 2, _ keys: String = "") -> String {
-    let all = ["a", "b"].map {
-      "{ name: c\($0), controlPlane: { \($0): 1 }, nodes: \(nodes), \(keys)\(timers) }"
-    }
-    return "kubernetes: [\(all.joined(separator: ", "))]"
-  }
-
-  private func users(_ rate: Int, from regions: String = "[a, b]") -> String {
-    "load: [{ from: \(regions), operation: call, arrivals: { poisson: \(rate)/s } }]"
-  }
-
-  /// Checks that the first line has all `parts`, and returns the report.
-  @discardableResult
-  private func check(_ text: String, leadsWith parts: String..., line: UInt = #line) throws
-    -> PrintedReport
-  {
-    let report = try PrintedReport.of(text)
-    for part in parts {
-      XCTAssertTrue(report.findings[0].contains(part), "\(part)\n\(report.screen)", line: line)
-    }
-    return report
-  }
-
-  private func advice(for text: String) throws -> String {
-    let arguments = ["run", "-", "--seeds", "1", "--advise"]
-    return String(
-      decoding: try Programs.release().output(of: arguments, input: text), as: UTF8.self)
-  }
-
-  private var lostArgoPod: String {
-    scenario(
-      90, twoClusters(nodes: 3), "gitops: { tool: argocd, webhook: true }",
-      "services: [{ name: shop, replicas: 6 }]", users(5),
-      "steps: [{ at: 60s, do: updateDeployment, name: shop }]",
-      "faults: [{ at: 5s, kind: nodeLoss, region: a, zone: 0 }]")
-  }
-
-  private var cappedAutoscaler: String {
-    scenario(
-      90, twoClusters(),
-      "services: [{ name: shop, replicas: 4, podRate: 5/s, maxReplicas: 2, globalBalancer: "
-        + "anycast }]",
-      users(7), "faults: [{ at: 5s, kind: regionLoss, region: b }]")
-  }
-
-  private var fullNodes: String {
-    scenario(
-      170, twoClusters("maxPods: 1, autoscaler: true, "),
-      "services: [{ name: shop, replicas: 4, podRate: 5/s, maxReplicas: 8, globalBalancer: "
-        + "anycast }]",
-      users(7), "faults: [{ at: 5s, kind: regionLoss, region: b }]")
-  }
+  private let sites: TwoSites = TwoSites()
 
   func testAHarmThatNeverEndsComesBeforeAShortOne() throws {
     try LongRun.require()
-    let report = try check(lostArgoPod, leadsWith: "Nothing can be deployed", "Argo CD's only")
-    let calls = try XCTUnwrap(report.findings.first { $0.contains("calls") }, report.screen)
-    XCTAssertTrue(calls.contains(/^\d+% of the calls in a fail for/), calls)
+    let found = try Analysis(sites.lostArgoPod)
+    XCTAssertEqual(try found.finding().row, .deployBlocked)
+    XCTAssertEqual(try found.finding().cause?.kind, .blocker(.gitOpsPod))
+    let calls = try found.finding(.callDowntime)
+    XCTAssertEqual(calls.place, .users(.all, .one("a")))
+    XCTAssertLessThan(try XCTUnwrap(calls.share), 505_000)
   }
 
   func testACauseIsNotGivenForEveryRegionIfItHoldsInOnlyOne() throws {
     try LongRun.require()
-    let text = scenario(
-      30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(timers) }",
+    let text = sites.scenario(
+      30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(sites.timers) }",
       "services: [{ name: shop, replicas: 1, dependsOn: [db] }, { name: db, replicas: 1 }]",
       "load: [{ from: [a, b], operation: call, service: shop, arrivals: { poisson: 10/s } }]",
       "faults: [{ at: 5s, kind: regionLoss, region: b }]")
-    let report = try check(text, leadsWith: "Users in every region are down")
-    let own = try XCTUnwrap(report.findings[0].firstMatch(of: /; in (a|b), that is/), report.screen)
-    let other = own.1 == "a" ? "b" : "a"
-    XCTAssertTrue(report.findings[1].hasPrefix("In \(other), it is "), report.screen)
+    let findings = try Analysis(text).findings.prefix(2)
+    XCTAssertEqual(findings[0].place, .users(.all, .all))
+    XCTAssertEqual(findings.map(\.extent), [.localCause, .onlyCause])
+    XCTAssertEqual(Set(findings.map { $0.figure.filter[.region] }), ["a", "b"])
+    XCTAssertNotEqual(findings[0].cause, findings[1].cause)
   }
 
   func testEveryRegionIsSaidOnlyOfAServiceThatIsDownInEachAndOnlyOnce() throws {
@@ -91,148 +39,107 @@ final class RankedHarmTests: XCTestCase {
     let pinned = "endpoints: { a: 0, b: 1 }"
     let calls = "operation: call, arrivals: { poisson: 10/s }"
     for (shop, blog, isEverywhere) in [("a", "b", false), ("[a, b]", "[a, b]", true)] {
-      let text = scenario(
-        30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(timers) }",
+      let text = sites.scenario(
+        30, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2, b: 2 }, \(sites.timers) }",
         "services: [{ name: shop, \(pinned) }, { name: blog, \(pinned), volumes: true }]",
         "load: [{ from: \(shop), service: shop, \(calls) },",
         "  { from: \(blog), service: blog, \(calls) }]",
         "faults: [{ at: 5s, kind: regionLoss, region: b }]")
-      let report = try check(text, leadsWith: "Users of ")
-      let subjects = report.findings.compactMap {
-        $0.prefixMatch(of: /Users of [\w ]+ in every region/)?.output
+      let found = try Analysis(text)
+      XCTAssertEqual(try found.finding().row, .callDowntime)
+      var everywhere: [[String]] = []
+      for case .users(.services(let names), .all) in found.findings.map(\.place) {
+        everywhere.append(names)
       }
-      XCTAssertEqual(!subjects.isEmpty, isEverywhere, report.screen)
-      XCTAssertEqual(Set(subjects).count, subjects.count, report.screen)
+      XCTAssertEqual(!everywhere.isEmpty, isEverywhere, found.summary)
+      XCTAssertEqual(Set(everywhere).count, everywhere.count, found.summary)
     }
   }
 
   func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {
     try LongRun.require()
-    let report = try check(cappedAutoscaler, leadsWith: "`services.shop.maxReplicas` is 2")
-    XCTAssertFalse(report.screen.contains("down for"), report.screen)
-    for row in ["apiDowntime", "deployPartlyBlocked"] { XCTAssertEqual(report[row]?.value, 0, row) }
+    let found = try Analysis(sites.cappedAutoscaler)
+    let lead = try found.finding()
+    XCTAssertEqual(lead.cause?.setting(in: found.outcome), "services.shop.maxReplicas")
+    XCTAssertLessThan(try XCTUnwrap(lead.share), 500_000)
+    for row: ScoreRow in [.apiDowntime, .deployPartlyBlocked] {
+      XCTAssertEqual(found.card[row]?.value, 0, row.rawValue)
+    }
   }
 
   func testALimitThatThePodsHaveNotReachedIsNamedOnlyIfItIsTooLow() throws {
     try LongRun.require()
-    let text = scenario(
-      60, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, maxPods: 1, \(timers) }",
-      "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 4 }]", users(30, from: "a"))
+    let text = sites.scenario(
+      60, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, maxPods: 1, \(sites.timers) }",
+      "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 4 }]",
+      sites.users(30, from: "a"))
     for (limit, isTooLow) in [(4, true), (20, false)] {
-      let report = try PrintedReport.of(text, ["services.shop.maxReplicas=\(limit)"])
-      XCTAssertTrue(report.findings[0].contains("`kubernetes.maxPods`"), report.screen)
-      XCTAssertEqual(report.screen.contains("shop needs 7 replicas"), isTooLow, report.screen)
+      let found = try Analysis(text, ["services.shop.maxReplicas=\(limit)"])
+      XCTAssertEqual(try found.finding().cause?.setting, .maxPods)
+      let isNamed = found.remarks.contains {
+        if case .lowReplicaLimit("shop", needed: 7, _) = $0 { true } else { false }
+      }
+      XCTAssertEqual(isNamed, isTooLow, found.summary)
     }
   }
 
   func testPodsThatWaitForNodesNameAKeyThatTheShortFormAccepts() throws {
     try LongRun.require()
-    try check(fullNodes, leadsWith: "no recovery", "`kubernetes.autoscaler.nodeStart`")
-    let cured = try PrintedReport.of(fullNodes, ["kubernetes.autoscaler.nodeStart=10s"])
-    XCTAssertEqual(cured["callDowntime"]?.status, "measured", cured.screen)
+    let found = try Analysis(sites.fullNodes)
+    XCTAssertTrue(try found.finding().figure.isUnrecovered)
+    let key = try XCTUnwrap(found.finding().cause?.setting(in: found.outcome))
+    XCTAssertEqual(key, "kubernetes.autoscaler.nodeStart")
+    let cured = try Analysis(sites.fullNodes, ["\(key)=10s"])
+    XCTAssertEqual(cured.card[.callDowntime]?.isUnrecovered, false, cured.summary)
   }
 
   func testTheOnlyPodOfAStatefulSetIsNamedAtAnyLengthOfTheRun() throws {
     try LongRun.require()
-    for (seconds, nodes, cause) in [
-      (20, 6, "StatefulSet db"), (60, 6, "StatefulSet db"), (20, 3, "only replica of db"),
+    for (seconds, nodes, blocker) in [
+      (20, 6, Blocker.oldPod), (60, 6, .oldPod), (20, 3, .onlyReplica),
     ] {
-      let text = scenario(
-        seconds, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: \(nodes) }, \(timers) }",
-        "services: [{ name: db, replicas: 1, volumes: true }]", users(10, from: "a"),
+      let text = sites.scenario(
+        seconds, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: \(nodes) }, \(sites.timers) }",
+        "services: [{ name: db, replicas: 1, volumes: true }]", sites.users(10, from: "a"),
         "faults: [{ at: 3s, kind: nodeLoss, service: db }]")
-      let report = try check(text, leadsWith: "Users are down", cause)
-      XCTAssertTrue(report.findings[1].hasPrefix("The only pod of db is missing"), report.screen)
+      let findings = try Analysis(text).findings.prefix(2)
+      XCTAssertEqual(findings.map(\.row), [.callDowntime, .podsMissingFor])
+      XCTAssertTrue(findings[0].blames(.blocker(blocker)))
+      XCTAssertEqual(findings[1].place, .service("db", hasOnePod: true))
     }
-  }
-
-  func testWhatStillBlocksTheRecoveryIsNamedAndEveryFaultIsDrawn() throws {
-    let text = scenario(
-      40, "groups: [{ name: etcd, members: { a: 3 } }]",
-      "load: [{ from: b, operation: put, arrivals: { poisson: 10/s } }]",
-      "faults: [{ at: 3s, for: 25s, kind: partition, isolate: b }, { at: 25s, kind: crash, "
-        + "target: a }]"
-    )
-    let report = try check(text, leadsWith: "no recovery", "quorum")
-    XCTAssertTrue(["cut b", "crash a"].allSatisfy(report.screen.contains), report.screen)
   }
 
   func testOutagesOfSeveralServicesEachGetTheirOwnCause() throws {
     try LongRun.require()
-    let text = scenario(
-      40, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: 6 }, \(timers) }",
+    let text = sites.scenario(
+      40, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: 6 }, \(sites.timers) }",
       "services: [{ name: db, replicas: 1, volumes: true },",
       "  { name: search, replicas: 1, podRate: 5/s, maxReplicas: 1, regions: [a] }]",
       "load: [{ name: x, from: a, operation: call, service: db, arrivals: { poisson: 10/s } },",
       "  { name: y, from: a, operation: call, service: search, arrivals: { poisson: 8/s } }]",
       "faults: [{ at: 3s, kind: nodeLoss, service: db }]")
-    let report = try check(text, leadsWith: "Users of db are down", "StatefulSet db")
-    XCTAssertTrue(report.findings[1].contains(/of search .*no recovery.*because/), report.screen)
-  }
-
-  func testAnOverloadComesBeforeItsLatencyAndATieIsSaidFirst() throws {
-    try LongRun.require()
-    let text = scenario(
-      12, "groups: [{ name: etcd, members: { a: 1 }, disk: 900ms }]",
-      "load: [{ from: a, operation: put, arrivals: { fixed: 30/s }, timeout: 1s }]")
-    func screen(_ variation: String) throws -> String {
-      let output = try Programs.fastest().output(
-        of: ["compare", "-", "--seeds", "1", "--vary", variation], input: text)
-      return String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
-    }
-    let overloaded = try screen("disk=900ms,1ms")
-    XCTAssertTrue(
-      overloaded.contains(/disk=1ms does better\. In disk=900ms, [^.]* requests fail/), overloaded)
-    let equal = try screen("quota=1GB,2GB")
-    XCTAssertTrue(equal.contains("No design is clearly better. "), equal)
-  }
-
-  func testACauseOfSeveralDesignsDoesNotQuoteTheValueOfOne() throws {
-    try LongRun.require()
-    let text = scenario(
-      40, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, \(timers) }",
-      "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 2 }]", users(90, from: "a"))
-    let output = try Programs.fastest().output(
-      of: ["compare", "-", "--seeds", "1", "--vary", "services.shop.maxReplicas=2,3"], input: text)
-    let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
-    XCTAssertTrue(screen.contains(/n maxReplicas=(\d), users are down.*maxReplicas` is \1/), screen)
-    XCTAssertFalse(screen.contains("much as in"), screen)
+    let findings = try Analysis(text).findings.prefix(2)
+    XCTAssertEqual(findings.map(\.place), ["db", "search"].map { .users(.services([$0]), .only) })
+    XCTAssertTrue(findings[0].blames(.blocker(.oldPod)))
+    XCTAssertTrue(findings[1].blames(.blocker(.replicaLimit)))
+    XCTAssertTrue(findings[1].figure.isUnrecovered)
   }
 
   func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
     try LongRun.require()
-    let text = scenario(
-      40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(timers) }",
+    let text = sites.scenario(
+      40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(sites.timers) }",
       "faults: [{ at: 5s, kind: linkLoss, between: [a, b], loss: 70% }]")
-    let report = try PrintedReport.of(text)
-    let cause = try XCTUnwrap(report.cause(of: "apiDowntime"), report.screen)
-    XCTAssertEqual(cause.parts[cause.main].setting, "faults.loss", report.screen)
-  }
-
-  func testAdviceCoversCapacityAndEachHarmThatHasNotEnded() throws {
-    try LongRun.require()
-    let expected = [
-      (cappedAutoscaler, ["maxReplicas="]), (fullNodes, ["nodeStart=", "maxPods="]),
-      (lostArgoPod, ["gitops.perCluster=true"]),
-      (
-        cappedAutoscaler.replacing("podsPerNode: 0", with: "podsPerNode: 0, maxPods: 1")
-          .replacing("duration: 90s", with: "duration: 150s"), ["maxReplicas=", "maxPods="]
-      ),
-    ]
-    for (text, keys) in LongRun.sample(expected, every: 2) {
-      let screen = try advice(for: text)
-      XCTAssertTrue(keys.allSatisfy(screen.contains), screen)
-    }
+    XCTAssertEqual(try Analysis(text).breakdown(.apiDowntime).cause.setting, .faultLoss)
   }
 
   func testAComparisonLeadsWithTheDifferenceAndInventsNoTradeOff() throws {
     try LongRun.require()
-    let arguments = ["compare", "-", "--seeds", "1", "--vary", "gitops.tool=argocd,flux"]
-    let text = lostArgoPod.replacing("duration: 90s", with: "duration: 150s")
-    let output = try Programs.release().output(of: arguments, input: text)
-    let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
-    XCTAssertTrue(
-      screen.contains("tool=flux does better. In tool=argocd, nothing can be"), screen)
-    XCTAssertFalse(screen.contains("The price is"), screen)
+    let text = sites.lostArgoPod.replacing("duration: 90s", with: "duration: 150s")
+    let found = try ComparisonFindings(text, varying: ["gitops.tool=argocd", "gitops.tool=flux"])
+    XCTAssertEqual(found.ranking.winners, [1])
+    XCTAssertEqual(found.ranking.leads.first?.row, .deployBlocked)
+    XCTAssertEqual(found.prices.map(\.row), [])
+    XCTAssertFalse(found.ranking.isTradeOff || found.ranking.localOutage != nil)
   }
 }

@@ -17,6 +17,7 @@ package struct PrintedReport: Decodable {
   package struct Cause: Decodable {
     package struct Part: Decodable {
       package let cause: String
+      package let kind: String
       package let setting: String?
       package let amount: Int64
       package let overlap: Int64

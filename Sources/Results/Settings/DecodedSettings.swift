@@ -15,7 +15,7 @@ package struct DecodedSettings: Sendable {
   /// How a database replaces its primary.
   package enum Replication: String, Sendable { case quorum, primary, lock, managed }
 
-  package struct Service: Sendable {
+  package struct Service: Equatable, Sendable {
     package fileprivate(set) var replicas: Int64?
     package fileprivate(set) var maxReplicas: Int64?
     /// Nil for a stateless service.

@@ -27,6 +27,11 @@ struct BlamedSettings {
     .leaseTTL: "57s",
   ]
 
+  /// The causes in which an eviction does harm, instead of coming too late.
+  private static let evictions: [CauseKind] = [
+    .blocker(.evicted), .blocker(.evictedByHub), .lag(.wronglyEvicted), .setting(.evictAfter),
+  ]
+
   private let design: RandomDesign
   private let causes: MeasuredCauses
   private let context: String
@@ -154,13 +159,14 @@ struct BlamedSettings {
     case .faultLength: return ["\(key)=1s"]
     case .leader: return ["\(key)=\(region)"]
     case .hub: return ["\(key)=\(design.isKubernetes ? "c0" : region)"]
-    case .evictAfter: return ["\(key)=\(cause.text.contains("eviction") ? "never" : "0s")"]
-    case .toleration where cause.text.contains("eviction"): return ["\(key)=1h"]
-    case .electionTimeout where cause.text.contains(/never|working leader|delayed/):
+    case .evictAfter: return ["\(key)=\(Self.evictions.contains(cause.kind) ? "never" : "0s")"]
+    case .toleration where Self.evictions.contains(cause.kind): return ["\(key)=1h"]
+    case .electionTimeout
+    where cause.kind == .unstableLeader || cause.detail == .electionsNeverSucceed:
       return ["\(key)=20s"]
     case .electionTimeout: return ["\(etcd).heartbeat=50ms", "\(key)=300ms"]
     case .staleEndpoints:
-      return ["\(key)=\(cause.text.contains("withdrawal") ? "keep" : "withdraw")"]
+      return ["\(key)=\(cause.kind == .blocker(.withdrawnEndpoints) ? "keep" : "withdraw")"]
     case .synchronous: return ["\(key)=\(row == .dataLoss)"]
     case .replication: return ["\(key)=quorum", "\(service).replicas=3"]
     case .regions: return ["\(key)=[\"aws:us-west-2\"]"]

@@ -116,7 +116,7 @@ final class SeveralFaultTests: XCTestCase {
       faults: "at: 20s, for: 20s, kind: slowDisk, target: waw, group: waw, extra: 200ms")
     let cause = try XCTUnwrap(report.cause(of: "writeMedianInFault"), report.screen)
     XCTAssertEqual(cause.kind, "slowDisk", report.screen)
-    let manyKeys = cause.parts.filter { $0.cause.contains("many keys") }
+    let manyKeys = cause.parts.filter { $0.kind == "apply" }
     XCTAssertLessThan(manyKeys.reduce(0) { $0 + $1.amount }, cause.total / 100, report.screen)
   }
 
@@ -214,7 +214,7 @@ final class SeveralFaultTests: XCTestCase {
       loads: "from: waw, \(Self.steady)", faults: "at: 10s, for: 20s, kind: crash, target: waw")
     XCTAssertFalse(
       report.causes.flatMap(\.parts).contains {
-        $0.cause.contains("longer than the distance") && $0.amount > 5_000_000
+        $0.kind == "unexplainedTime" && $0.amount > 5_000_000
       }, report.screen)
     XCTAssertTrue(report.harms.contains("writeMedianInFault"), report.screen)
   }

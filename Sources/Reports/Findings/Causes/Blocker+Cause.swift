@@ -1,7 +1,7 @@
 import FedsimResults
 
 /// What is known of the system in which a `Blocker` holds up a recovery.
-package struct Blockage: Sendable {
+package struct Blockage: Equatable, Sendable {
   /// What happens to the replicas of a cluster that has lost all of its nodes.
   package enum LostReplicas: Sendable { case awaitHub, moved, leftByHub, leftWithoutHub }
 

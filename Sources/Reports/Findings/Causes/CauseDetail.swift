@@ -2,9 +2,9 @@ import FedsimResults
 
 /// What is known of a cause beyond its `CauseKind`. Regions have their short names, and members
 /// their labels.
-package indirect enum CauseDetail: Sendable {
+package indirect enum CauseDetail: Equatable, Sendable {
   /// What has made a working leader lose its role, or an election fail.
-  package enum ElectionTrigger: Sendable {
+  package enum ElectionTrigger: Equatable, Sendable {
     case delayedHeartbeats(by: RootCause)
     case slowLink
     case roundTrip(Int64)
@@ -67,7 +67,7 @@ package indirect enum CauseDetail: Sendable {
 }
 
 /// The region of a member, or the two regions of a link. It has none if there are several places.
-package struct WaitPlace: Sendable {
+package struct WaitPlace: Equatable, Sendable {
   package var ends: [String] = []
   package var isBothWays: Bool = false
 

@@ -124,3 +124,19 @@ extension ScorecardTable {
     return .requests(hasLostClusters: !cards.allSatisfy(\.lostClusters.isEmpty))
   }
 }
+
+extension ScorecardTable {
+  /// Returns the figures and causes by which a comparison ranks its designs, which leave out the
+  /// clients of lost regions; nil if they are those of this whole table of `outcomes`.
+  package func withoutLostClients(of outcomes: [Outcome]) -> (
+    table: ScorecardTable, causes: [MeasuredCauses]
+  )? {
+    guard outcomes.count > 1, isComparable.failures else { return nil }
+    let reduced = outcomes.map { $0.withoutClientsOfLostRegions() }
+    guard reduced.contains(where: { $0 != nil }) else { return nil }
+    let remaining = zip(reduced, outcomes).map { $0 ?? $1 }
+    var ranked = ScorecardTable(remaining)
+    for index in outcomes.indices { ranked.cards[index][.cost] = cards[index][.cost] }
+    return (ranked, zip(remaining, ranked.cards).map(MeasuredCauses.init))
+  }
+}

@@ -13,6 +13,9 @@ extension Outcome {
     return (clusters.count == 1 ? nil : role(ofCluster: most.labels[.cluster] ?? ""), most.scalar)
   }
 
+  /// The clusters from which a hub has taken objects away. Their absence there counts as no lag.
+  package var evictedClusters: [String] { labelValues(.cluster, of: .evictedCopies) }
+
   /// The region and service with the largest share of calls that are served in other regions; nil
   /// if that is below 1%.
   package var mostRemoteCalls: CallFlow? {

@@ -32,9 +32,9 @@ package struct ReportSummary {
     table = ScorecardTable(outcomes, price: price, prices: prices)
     self.prices = prices
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
-    let ranked = Self.ranked(outcomes, table)
+    let ranked = table.withoutLostClients(of: outcomes)
     let failed = outcomes.enumerated().map { $1.failedRun(judgements.dropFirst($0).first) }
-    shownRuns = zip(failed, ranked?.table.cards ?? table.cards).map { $0 ?? $1.typicalRun }
+    shownRuns = zip(failed, (ranked?.table ?? table).cards).map { $0 ?? $1.typicalRun }
     showsFailedSeed = failed.contains { $0 != nil }
     objects = ObjectRun.all(outcomes, judgements, shown: shownRuns, names: outcomes.shortNames)
     headline = Headline(
@@ -44,20 +44,6 @@ package struct ReportSummary {
     violations = judgements.flatMap(\.violations).prefix(1).map {
       "The invariant \($0.violation.invariant) was violated with seed \($0.seed)."
     }
-  }
-
-  /// Returns the figures and causes by which a comparison ranks its designs, which leave out the
-  /// clients of lost regions; nil if they are those of the whole `table`.
-  private static func ranked(_ outcomes: [Outcome], _ table: ScorecardTable) -> (
-    table: ScorecardTable, causes: [MeasuredCauses]
-  )? {
-    guard outcomes.count > 1, table.isComparable.failures else { return nil }
-    let reduced = outcomes.map { $0.withoutClientsOfLostRegions() }
-    guard reduced.contains(where: { $0 != nil }) else { return nil }
-    let remaining = zip(reduced, outcomes).map { $0 ?? $1 }
-    var ranked = ScorecardTable(remaining)
-    for index in outcomes.indices { ranked.cards[index][.cost] = table.cards[index][.cost] }
-    return (ranked, zip(remaining, ranked.cards).map(MeasuredCauses.init))
   }
 
   var layout: ScorecardLayout { ScorecardLayout(table, of: outcomes) }

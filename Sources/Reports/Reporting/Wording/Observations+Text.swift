@@ -18,7 +18,7 @@ extension Outcome {
   /// A clause on the time that the lag leaves out; nil unless a hub has taken objects away from an
   /// evicted cluster.
   var evictionBesideLag: String? {
-    let names = labelValues(.cluster, of: .evictedCopies)
+    let names = evictedClusters
     guard let first = names.first else { return nil }
     let listed =
       names.count == 1
