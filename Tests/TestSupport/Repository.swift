@@ -16,7 +16,7 @@ public enum Repository {
 
   /// The Markdown pages, as paths relative to the root.
   public static var pages: [String] {
-    ["README.md"]
+    ["README.md", "Tests/README.md"]
       + ["Sources", "Benchmarks", "scenarios"].flatMap { files(below: $0, withExtension: "md") }
   }
 

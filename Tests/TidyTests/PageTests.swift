@@ -4,6 +4,16 @@ import XCTest
 
 /// The manual's links resolve, and the code that it shows is tested.
 final class PageTests: XCTestCase {
+  private static let pagesForContributors: [String] = [
+    "Sources/README.md", "Sources/Tools/README.md", "Tests/README.md",
+  ]
+
+  /// Returns whether `page` is part of the manual. The pages for contributors and the articles of a
+  /// DocC catalog are not, so only their links are checked.
+  private static func isInManual(_ page: String) -> Bool {
+    !pagesForContributors.contains(page) && !page.contains(".docc/")
+  }
+
   func testEveryLinkLeadsToAFileAndAHeading() throws {
     var count = 0
     for page in Repository.pages {
@@ -34,28 +44,28 @@ final class PageTests: XCTestCase {
     let listed = try Repository.text(of: index).matches(of: /\]\(([^)#]+)/).map {
       folder.appending(path: $0.output.1).standardized.path
     }
-    for page in Repository.pages where ![index, "README.md"].contains(page) {
+    for page in Repository.pages.filter(Self.isInManual) where ![index, "README.md"].contains(page)
+    {
       XCTAssertTrue(listed.contains(Repository.root.appending(path: page).standardized.path), page)
     }
   }
 
-  /// The upgrade page grows with every release, so it does not count. Neither do the pages for
-  /// contributors.
+  /// The upgrade page grows with every release, so it does not count. Neither do the pages on
+  /// benchmarks.
   func testTheReadmeAndTheManualKeepToTheirWordLimits() throws {
     func words(of page: String) throws -> Int {
       Self.wordsOutsideCodeBlocks(in: try Repository.text(of: page))
     }
     XCTAssertLessThanOrEqual(try words(of: "README.md"), 550)
     let pages = try Repository.handWrittenPages().filter {
-      !$0.hasSuffix("/upgrading.md") && $0 != "Sources/README.md" && !$0.hasPrefix("Benchmarks/")
+      !$0.hasSuffix("/upgrading.md") && Self.isInManual($0) && !$0.hasPrefix("Benchmarks/")
     }
     XCTAssertLessThanOrEqual(try pages.map(words).reduce(0, +), 37_000)
   }
 
-  /// The README opens with a picture instead, and the architecture with its layers. Other tests
-  /// check that the output is current.
+  /// The README opens with a picture instead. Other tests check that the output is current.
   func testEveryPageOpensWithAnExampleAndItsOutput() throws {
-    for page in Repository.pages where !["README.md", "Sources/README.md"].contains(page) {
+    for page in Repository.pages.filter(Self.isInManual) where page != "README.md" {
       let parts = try Repository.text(of: page).components(separatedBy: "\n```text\n")
       XCTAssertGreaterThan(parts.count, 1, "\(page) shows no output")
       XCTAssertTrue(parts[0].contains(/```(sh|swift)\n/), "\(page) shows no example before it")
