@@ -21,9 +21,17 @@ extension SeedResult {
           $0.metric == total.metric && $0.labels == total.labels
         })
       else { return nil }
-      record.value = .scalar(outages.periods.reduce(0) { $0 &+ $1.overlap(with: window) })
+      let time = outages.periods.reduce(0) { $0 &+ $1.overlap(with: window) }
+      record.value = .scalar(downtime(inPart: time, of: outages))
       return record
     }
+  }
+
+  /// Returns the downtime in `time` nanoseconds of `outages`. An outage of users spans the brief
+  /// recoveries that their downtime leaves out, so a part is limited to the whole downtime.
+  package func downtime(inPart time: Int64, of outages: Downtime) -> Int64 {
+    guard outages.metric == .callDowntime else { return time }
+    return min(time, number(outages.metric, outages.labels) ?? time)
   }
 
   /// Returns the marks of the outages that could still add to the downtime in `window`.

@@ -121,7 +121,8 @@ package struct RegionFigures {
     var figure = reader.computed(.regionDowntime, clients) { run in
       let total = run.number(.regionDowntime, clients)
       guard period != nil, total != nil else { return total }
-      return outages(in: run).map(\.periods.totalLength).max() ?? 0
+      return outages(in: run).map { run.downtime(inPart: $0.periods.totalLength, of: $0) }.max()
+        ?? 0
     }
     figure?.markUnrecovered { index in
       let run = outcome.runs[index]

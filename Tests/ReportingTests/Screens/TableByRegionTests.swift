@@ -126,6 +126,35 @@ final class TableByRegionTests: XCTestCase {
       + "where: { region: \"\(row.source.region)\"\(verb) }\(during) }"
   }
 
+  /// The users recover for some seconds when their region returns, until the hub evicts its pods.
+  func testTheDowntimeOfTheOnlyFaultIsThatOfTheRunAlthoughUsersRecoverBriefly() throws {
+    try LongRun.require()
+    let run = try outcome(
+      of: """
+        duration: 160s
+        kubernetes:
+          - { name: east, controlPlane: us-east-1, nodes: 3, podsPerNode: 0 }
+          - { name: west, controlPlane: eu-west-1, nodes: 3, podsPerNode: 0 }
+          - { name: hub, controlPlane: us-east-2, nodes: 0 }
+        federation: { preset: karmada-pull, hub: hub, evictAfter: 10s }
+        services: [{ name: shop, replicas: 8, podRate: 3/s, globalBalancer: dns }]
+        load: [{ from: [us-east-1, eu-west-1], operation: call, arrivals: { poisson: 8/s } }]
+        faults: [{ at: 20s, for: 100s, kind: regionLoss, region: eu-west-1 }]
+        steps: [{ at: 30s, do: updateDeployment, name: shop }]
+        """)
+    let (result, users) = (run.runs[0], Labels(.region, "aws:eu-west-1"))
+    let whole = try XCTUnwrap(result.number(.callDowntime, users))
+    let span = result.downPeriods(of: .callDowntime, users).totalLength
+    XCTAssertGreaterThan(span, whole + 5_000_000_000, "The users do not recover in between.")
+
+    let block = try XCTUnwrap(table(of: run).blocks.first { $0.phase == .fault })
+    let row = try XCTUnwrap(block.rows.first { $0.source.region == users[.region] })
+    XCTAssertEqual(row.figures.last??.value, whole)
+    let fromFault = ExpectRule.Window(from: 20_000_000_000, to: run.duration)
+    let judged = result.records(.regionDowntime, filter: users, window: fromFault)
+    XCTAssertEqual(judged.map(\.scalar), [whole])
+  }
+
   func testNeitherASeedNorAFaultChangesTheColumns() throws {
     try LongRun.require()
     // Some seeds send no read, and the last fault lets no write succeed.
