@@ -49,7 +49,8 @@ extension ScenarioSchema {
           .list(.either([.region, .object(memberKeys.object)]), 1...51),
         ]),
         "The voting members: an object that maps regions to member counts, or a list with one "
-          + "region or object per member. Either this or `perRegion` is required."),
+          + "region or object per member. Either this or `perRegion` is required. In `--set` "
+          + "and `--vary`, a number spreads that many members over the same regions."),
       Key.manual(
         "perRegion", .memberCount,
         "Creates a separate cluster with this many voters in each region, named after the region. "

@@ -33,7 +33,8 @@ extension ScenarioSchema {
       Key.manual(
         "rtt", .either([.roundTrip, .map(keys: "regions", .roundTrip)]),
         "The round-trip time to the region named in `near`, or an object that maps other regions "
-          + "to their round-trip times from this one."),
+          + "to their round-trip times from this one. In `--set` and `--vary`, `rtt` sets all "
+          + "round trips, and `rtt.SITE` all those of one region."),
       Key.manual(
         "latitude", .decimal(-90_000_000...90_000_000),
         "The latitude of a custom region in degrees north. With `longitude`, it is used to "

@@ -18,7 +18,8 @@ extension Override {
       let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
       return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
     }
-    let parents = Self.parentPaths(ofKey: names[0], in: root)
+    var parents = Self.parentPaths(ofKey: names[0], in: root)
+    if setsClusterSize, parents.count > 1 { parents.removeAll { $0 == ["load"] } }
     guard parents.count <= 1 else {
       let paths = parents.map { ($0 + names).joined(separator: ".") }
       findings.add(
@@ -78,40 +79,6 @@ extension Override {
       path: names.map { Segment(text: $0, span: path[0].span) } + path.dropFirst(), value: value)
   }
 
-  /// Returns whether the override means the round trip between all regions.
-  func setsAllRoundTrips(in root: JSONNode) -> Bool {
-    let names = path.map(\.text).filter { $0 != Self.wildcard }
-    return names == ["rtt"]
-      || names == ["links", "rtt"] && root["links"]?.elements?.isEmpty != false
-  }
-
-  /// Gives every pair of regions the override's value as its round trip. Links take precedence over
-  /// the catalogue, the matrix and a region's own `rtt`.
-  func setAllRoundTrips(in root: inout JSONNode) {
-    let span = path[0].span
-    let regions = (root.withKubernetesDefaults["regions"]?.elements ?? []).map { $0["name"] ?? $0 }
-    // Existing links keep their other properties.
-    var links = (root["links"]?.elements ?? []).map { $0.without("rtt").without("oneWay") }.filter {
-      link in
-      link.members?.contains { !["between", "from", "to"].contains($0.key) } != false
-    }
-    for (index, one) in regions.enumerated() {
-      for other in regions[(index + 1)...] {
-        let members = [
-          ("between", JSONNode(value: .array([one, other]), span: span)), ("rtt", value),
-        ]
-        links.append(
-          JSONNode(
-            value: .object(members.map { JSONMember(key: $0, keySpan: span, value: $1) }),
-            span: span))
-      }
-    }
-    guard let members = root.members else { return }
-    let list = JSONMember(
-      key: "links", keySpan: span, value: JSONNode(value: .array(links), span: span))
-    root.value = .object(members.filter { $0.key != "links" } + [list])
-  }
-
   /// Keys that only some elements of a list can have, because they exclude others or belong to one
   /// kind of operation.
   private static let selectiveKeys: Set<String> = [
@@ -120,8 +87,8 @@ extension Override {
   ]
 
   /// Returns the indexes of the `elements` that the rest of a path applies to.
-  static func elements(
-    _ elements: [JSONNode], of object: SchemaObject?, taking path: ArraySlice<Segment>
+  func indexes(
+    of elements: [JSONNode], _ object: SchemaObject?, taking path: ArraySlice<Segment>
   ) -> [Int] {
     var indexes = Array(elements.indices)
     guard let key = path.first?.text else { return indexes }
@@ -129,7 +96,7 @@ extension Override {
       let fitting = indexes.filter { object.fields(of: elements[$0]).contains { $0.isNamed(key) } }
       indexes = fitting.ifEmpty(indexes)
     }
-    let selective = path.map(\.text).prefix(while: selectiveKeys.contains)
+    let selective = path.map(\.text).prefix { Self.selectiveKeys.contains($0) || setsClusterSize }
     return indexes.filter { index in
       selective.reduce(elements[index] as JSONNode?) { $0?[$1] } != nil
     }.ifEmpty(indexes)

@@ -76,7 +76,19 @@ extension Override {
 
   /// Puts the value in its places in `root`, or reports why there are none.
   func apply(to root: inout JSONNode, findings: inout Findings) {
-    if setsAllRoundTrips(in: root) { return setAllRoundTrips(in: &root) }
+    if setsRoundTrips(in: root) { return setRoundTrips(in: &root, findings: &findings) }
+    if let meant = pathOfSite(in: root) {
+      findings.add(
+        .badOverride, "a region's name comes after \"rtt\"", at: path[path.count - 2].span,
+        help: "did you mean \(quoted(meant))?")
+      return
+    }
+    if setsClusterSize, path[0].text == "groups", root["groups"] == nil, root["kubernetes"] != nil {
+      findings.add(
+        .badOverride, "the scenario has no \"groups\"", at: path[0].span,
+        help: "for the size of its control plane, set \"kubernetes.controlPlane\"")
+      return
+    }
     for override in expanded(in: root, findings: &findings) {
       override.put(at: override.path[...], in: &root, ScenarioSchema.root, &findings)
     }
@@ -93,6 +105,13 @@ extension Override {
     }
     let isWildcard = segment.text == Self.wildcard
     if let object, object.field(segment.text) != nil { Self.expandShorthand(&node, to: object) }
+    // A load has `members` too, but only a cluster has a size.
+    if setsClusterSize, path.count == 1, node.members != nil, self.path[0].text != "load",
+      object?.field(segment.text) != nil
+    {
+      guard let spread = spreadMembers(of: node, findings: &findings) else { return }
+      return Override(path: self.path, value: spread).put(at: path, in: &node, object, &findings)
+    }
     switch node.value {
     case .object(var members):
       node.value = .null
@@ -126,12 +145,12 @@ extension Override {
         object?.field(segment.text) != nil
         && !elements.contains { Self.name(of: $0) == segment.text }
       let rest = isKey ? path : path.dropFirst()
-      let indexes =
+      let chosen =
         (isKey || isWildcard) && !elements.isEmpty
-        ? Self.elements(elements, of: object, taking: rest)
+        ? indexes(of: elements, object, taking: rest)
         : [index(of: segment, in: elements, object, &findings)].compactMap(\.self)
       node.value = .null
-      for index in indexes { put(at: rest, in: &elements[index], object, &findings) }
+      for index in chosen { put(at: rest, in: &elements[index], object, &findings) }
       node.value = .array(elements)
     default:
       findings.add(
