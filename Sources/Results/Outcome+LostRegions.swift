@@ -54,7 +54,9 @@ extension SeedResult {
   /// Removes the measurements of the clients in `regions` from one period, and from the totals.
   fileprivate mutating func removeClients(in regions: [String], fromPeriod index: Int) {
     func isRemoved(_ metric: Metric?, _ labels: Labels) -> Bool {
-      guard let metric, let region = labels[.region] else { return false }
+      // End users are never lost with a region.
+      guard let metric, let region = labels[.region], labels[.kind] != Metric.callLatency.rawValue
+      else { return false }
       return regions.contains(region) && Self.metricsOfClients.contains(metric)
     }
     for record in periods[index].records where isRemoved(record.metric, record.labels) {

@@ -16,11 +16,14 @@ struct RunUpgrade: Sendable {
   private(set) var substitutes: [Metric: Metric] = [:]
   /// The phase for which the records of the whole run stand, by their metric. Never iterated.
   private(set) var phases: [Metric: RunPhase] = [:]
+  /// Whether the run lacks `Metric.failedOfKind`, so that other metrics must tell what has failed.
+  private(set) var lacksFailuresByKind: Bool = false
 
   /// Creates the upgrade of a run that needs none.
   init() {}
 
   init(of run: SeedResult) {
+    lacksFailuresByKind = run.records(of: .failedOfKind).isEmpty
     for (metric, predecessor) in Self.successors
     where run.records(of: metric).isEmpty && !run.records(of: predecessor).isEmpty {
       substitutes[metric] = predecessor

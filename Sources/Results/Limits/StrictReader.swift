@@ -63,6 +63,12 @@ struct StrictReader {
     }
   }
 
+  /// The number of the subject's requests that have failed.
+  var unansweredCount: Int64 {
+    let samples = Dictionary(samples(of: metric).map { ($0, $1) }) { first, _ in first }
+    return unansweredCounts(of: metric, beside: samples).reduce(0) { $0 &+ $1.1 }
+  }
+
   /// Returns the samples of `latency` that the subject's filter and window select.
   private func samples(of latency: Metric) -> [(labels: Labels, work: WorkSamples)] {
     var samples: [Labels: WorkSamples] = [:]

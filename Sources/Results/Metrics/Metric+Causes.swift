@@ -205,9 +205,9 @@ extension Metric {
       + "load that shares its region with another, whose successes can hide its downtime.")
   public static let failedOfKind: Metric = Metric(
     .scalar, "client.failedOfKind", "failed requests by kind", .count, .lower,
-    [.cluster, .region, .kind], needs: [.load],
-    meaning: "The parts of client.failed, without calls. `kind` is the name of the latency that "
-      + "the requests would have had.")
+    [.cluster, .region, .load, .operation, .kind],
+    meaning: "The failed requests, calls and kubectl requests. `kind` is the name of the latency "
+      + "that they would have had, and the other labels are those of that metric.")
   public static let unanswered: Metric = Metric(
     .scalar, "run.unanswered", "work without a latency", .count, .lower,
     [.cluster, .region, .load, .operation, .from, .to, .kind], hasWindows: true,

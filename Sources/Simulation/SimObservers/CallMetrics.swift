@@ -49,6 +49,7 @@ struct CallMetrics: Sendable {
     /// The counts by index in `Windows.all`. The latencies of the whole run are those by phase.
     var counts: [Counts]
     var latencies: ByRunPart<Histogram> = ByRunPart()
+    var failures: ByRunPart<Int64> = ByRunPart(0)
     var unanswered: UnansweredWork = UnansweredWork()
   }
 
@@ -115,6 +116,7 @@ struct CallMetrics: Sendable {
       own.unanswered.recordInFlight(of: .callLatency, due: call.began, at: call.ended, in: windows)
     case .failed(let failure):
       own.unanswered.recordFailure(of: .callLatency, due: call.began, in: windows)
+      own.failures[call.part] += 1
       own.meter.record(began: call.began, failure: RootCause(failure))
       series?.recordFailure(due: call.began, in: own.region)
     case .answered:
@@ -158,6 +160,9 @@ struct CallMetrics: Sendable {
         records.addParts(.callLatency, labels, own.latencies)
         own.counts[0].latency.merge(own.latencies.whole)
         own.unanswered.addMetrics(labels, to: &records)
+        for (part, count) in own.failures.all {
+          records.countFailures(count, labels.with(kind: Metric.callLatency.rawValue), in: part)
+        }
       }
       for (window, counts) in zip(windows.all, own.counts) {
         let sorted = counts.failures.ordered {

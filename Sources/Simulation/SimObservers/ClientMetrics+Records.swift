@@ -80,7 +80,7 @@ extension ClientMetrics {
       tally.unanswered.addMetrics(labels, to: &records)
       for (_, own) in tally.parts.all {
         records.merge(.remoteReadTrip, labels, own.remoteReadTrips)
-        for (kind, count) in failuresByKind(own, of: tally) {
+        for (kind, count) in failuresByKind(own, labels) {
           records.count(.failedOfKind, kind, count)
         }
       }
@@ -95,12 +95,9 @@ extension ClientMetrics {
   }
 
   /// Returns the records of `Metric.failedOfKind` for the `measured` requests of a load.
-  private func failuresByKind(_ measured: PhaseMeasurements, of load: LoadMeasurements) -> [(
-    Labels, Int64
-  )] {
-    let clients = plan.labels(cluster: load.cluster, region: load.region)
-    let failed = zip(Self.latencyMetrics, measured.failures).filter { $1 > 0 && $0 != .callLatency }
-    return failed.map { (clients.with(kind: $0.rawValue), $1) }
+  private func failuresByKind(_ measured: PhaseMeasurements, _ load: Labels) -> [(Labels, Int64)] {
+    let failed = zip(Self.latencyMetrics, measured.failures).filter { $1 > 0 }
+    return failed.map { (load.with(kind: $0.rawValue), $1) }
   }
 
   /// Adds the counts of each load, if an expectation needs them.
@@ -133,7 +130,7 @@ extension ClientMetrics {
           records.merge(metric, labels, latencies, in: part)
         }
         records.merge(.remoteReadTrip, labels, own.remoteReadTrips, in: part)
-        for (kind, count) in failuresByKind(own, of: tally) {
+        for (kind, count) in failuresByKind(own, labels) {
           records.count(.failedOfKind, kind, count, in: part)
         }
         if regions.contains(tally.region) { add(own.counts, of: tally.region, part, to: &records) }

@@ -13,7 +13,8 @@ struct StepSeries: Sendable {
   private let regions: [String]
   /// The highest staleness in each step, by owning region * regions + reading region.
   private var staleness: [[Int64?]]
-  private var succeeded: [Int64]
+  /// By region, then by the step in which the request was answered.
+  private var succeeded: [[Int64]]
 
   /// The most client regions that get series of their own. Beyond it, only the total is kept.
   private static let mostRegions: Int = 8
@@ -33,10 +34,11 @@ struct StepSeries: Sendable {
     let (step, count) = Self.steps(until: end)
     (self.regions, self.ratio, self.step) = (regions, ratio, step)
     let groups = splitsRegions ? regions.count : 1
-    succeeded = Array(repeating: 0, count: max(1, count))
+    let zeros: [Int64] = Array(repeating: 0, count: max(1, count))
+    succeeded = Array(repeating: zeros, count: groups)
     latencies = Array(repeating: ClientMetrics.latencyMetrics.map { _ in [] }, count: groups)
-    failed = Array(repeating: succeeded, count: groups)
-    staleness = Array(repeating: succeeded.map { _ in nil }, count: regions.count * regions.count)
+    failed = succeeded
+    staleness = Array(repeating: zeros.map { _ in nil }, count: regions.count * regions.count)
   }
 
   /// Records a successful request. `metric` is an index into `ClientMetrics.latencyMetrics`.
@@ -45,10 +47,10 @@ struct StepSeries: Sendable {
   ) {
     let group = splitsRegions ? region : 0
     if latencies[group][metric].isEmpty {
-      latencies[group][metric] = succeeded.map { _ in Histogram(bucketsPerDoubling: 64) }
+      latencies[group][metric] = failed[0].map { _ in Histogram(bucketsPerDoubling: 64) }
     }
     latencies[group][metric][index(due)].record(latency)
-    succeeded[index(now)] += 1
+    succeeded[group][index(now)] += 1
   }
 
   mutating func recordFailure(due: SimTime, in region: Int) {
@@ -56,7 +58,7 @@ struct StepSeries: Sendable {
   }
 
   private func index(_ time: SimTime) -> Int {
-    min(Int(time.nanoseconds / step.nanoseconds), succeeded.count - 1)
+    min(Int(time.nanoseconds / step.nanoseconds), failed[0].count - 1)
   }
 
   /// A read of an object of region `from` in region `to`, and how stale it was.
@@ -67,18 +69,25 @@ struct StepSeries: Sendable {
 
   /// The series that have data.
   var records: [SeriesRecord] {
-    let rates = succeeded.map { Optional($0 * 1_000_000_000_000 / step.nanoseconds) }
-    let byRegion = (splitsRegions ? regions.indices : 0..<0).flatMap {
-      records(of: [$0], Labels([.init(.region, regions[$0])]))
+    let byRegion = (splitsRegions ? regions.indices : 0..<0).flatMap { region -> [SeriesRecord] in
+      let labels = Labels([.init(.region, regions[region])])
+      let own = records(of: [region], labels)
+      return own.isEmpty ? [] : own + [throughput(of: [region], labels)]
     }
-    return records(of: Array(failed.indices), .none) + [series(.okRate, .value, .none, rates)]
-      + stalenessRecords + byRegion
+    let all = Array(failed.indices)
+    return records(of: all, .none) + [throughput(of: all, .none)] + stalenessRecords + byRegion
+  }
+
+  /// Returns the successful requests of `groups` together, in thousandths per second.
+  private func throughput(of groups: [Int], _ labels: Labels) -> SeriesRecord {
+    let counts = failed[0].indices.map { index in groups.reduce(0) { $0 + succeeded[$1][index] } }
+    return series(.okRate, .value, labels, counts.map { $0 * 1_000_000_000_000 / step.nanoseconds })
   }
 
   /// Returns the latencies of `groups` together, and their success ratio if any request failed.
   private func records(of groups: [Int], _ labels: Labels) -> [SeriesRecord] {
     var result: [SeriesRecord] = []
-    var answered = succeeded.map { _ in Int64(0) }
+    var answered = failed[0].map { _ in Int64(0) }
     for (index, metric) in ClientMetrics.latencyMetrics.enumerated() {
       let parts = groups.map { latencies[$0][index] }.filter { !$0.isEmpty }
       guard var merged = parts.first else { continue }

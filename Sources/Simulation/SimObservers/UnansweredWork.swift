@@ -44,3 +44,11 @@ struct UnansweredWork: Sendable {
     }
   }
 }
+
+extension RunRecords {
+  /// Adds `amount` to `Metric.failedOfKind` in the whole run and in `part`.
+  mutating func countFailures(_ amount: Int64, _ labels: Labels, in part: RunPart) {
+    count(.failedOfKind, labels, amount)
+    count(.failedOfKind, labels, amount, in: part)
+  }
+}

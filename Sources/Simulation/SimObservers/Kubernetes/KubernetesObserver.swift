@@ -121,7 +121,8 @@ struct KubernetesObserver: Sendable {
       recordCommand(of: user, isApply: isApply, began: began, failure, engine)
     case .callsUnanswered(let user, let actions, let isApply, let began, let hasFailed):
       guard began >= engine.measuredFrom else { return }
-      recordUnanswered(actions, of: user, isApply: isApply, inFlightSince: hasFailed ? nil : began)
+      let part = hasFailed ? engine.disruptions.part(ofRequestFrom: began) : nil
+      recordUnanswered(actions, of: user, isApply: isApply, began: began, failedIn: part)
     case .callRejected(let lacksSeats):
       recorder.count(.apiRejected, recorder.labels([.kind: lacksSeats ? "seats" : "cache"]))
     case .serverExited: recorder.count(.apiRestarts, recorder.labels())
@@ -190,7 +191,7 @@ struct KubernetesObserver: Sendable {
 
   /// Records the calls that lack a latency, because their command has failed or is in flight.
   private mutating func recordUnanswered(
-    _ actions: [UserAction], of user: Int, isApply: Bool, inFlightSince began: SimTime?
+    _ actions: [UserAction], of user: Int, isApply: Bool, began: SimTime, failedIn part: RunPart?
   ) {
     let region = recorder.labels(region: plan.userRegions[user])
     let calls = actions.map { action in
@@ -198,10 +199,11 @@ struct KubernetesObserver: Sendable {
       return region.adding(.operation, action.rawValue).with(kind: latency.rawValue)
     }
     for labels in calls + (isApply ? [region.with(kind: Metric.kubectlApply.rawValue)] : []) {
-      if let began {
-        recorder.sample(.inFlight, labels, since: began)
-      } else {
+      if let part {
         recorder.count(.unanswered, labels)
+        recorder.records.countFailures(1, labels, in: part)
+      } else {
+        recorder.sample(.inFlight, labels, since: began)
       }
     }
   }
