@@ -45,7 +45,7 @@ def _parse_arguments() -> argparse.Namespace:
         "--save", type=Path, metavar="FOLDER", help="add each real run to a case in this folder"
     )
     parser.add_argument(
-        "--logs", type=Path, metavar="FOLDER", help="keep each real run's logs and requests here"
+        "--logs", type=Path, metavar="FOLDER", help="keep logs, metrics and requests here"
     )
     parser.add_argument(
         "--fedsim",

@@ -1,4 +1,4 @@
-"""Keeps what is needed to explain a miss: the members' logs, and the requests."""
+"""Keeps what is needed to explain a miss: the members' logs and metrics, and the requests."""
 
 from __future__ import annotations
 
@@ -28,6 +28,8 @@ def keep(record: Record, name: str, parent: Path) -> Path:
         for member, log in record.logs.items():
             lines = [_with_time(line, record.started) for line in log.splitlines()]
             (folder / f"{member.replace('/', '-')}.log").write_text("\n".join(lines) + "\n")
+        for member, scrape in record.scrapes.items():
+            (folder / f"{member.replace('/', '-')}.txt").write_text(scrape)
         with (folder / "requests.csv").open("w", newline="") as file:
             table = csv.writer(file)
             table.writerow(["region", "operation", "began", "ended", "succeeded"])

@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import signal
+import sys
 from asyncio.subprocess import PIPE, Process
 from datetime import datetime
 from pathlib import Path
@@ -15,6 +16,9 @@ from testbed.plan import Host
 
 # The sandbox has a file system in memory here.
 DATA = Path("/run")
+# A Python program that prints the document at the URL in its argument.
+FETCH = """import sys, urllib.request
+print(urllib.request.urlopen(sys.argv[1], timeout=2).read().decode(), end="")"""
 
 
 class Refused(Exception):
@@ -81,6 +85,13 @@ class Member:
         """Returns a response header, with the member's ID and revision."""
         status = json.loads(await self.etcdctl("endpoint", "status", "--write-out=json"))
         return dict(status[0]["Status"]["header"])
+
+    async def scrape(self) -> str:
+        """Returns the member's metrics; nothing if it does not answer."""
+        command = [sys.executable, "-c", FETCH, f"{self.host.client_url}/metrics"]
+        process = await launch(self.host, command, stdout=PIPE, stderr=PIPE)
+        output, _ = await process.communicate()
+        return output.decode()
 
     def election_times(self) -> list[float]:
         """Returns the Unix times at which the member became the leader."""

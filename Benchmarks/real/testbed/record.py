@@ -50,3 +50,5 @@ class Record:
     # The Unix time of the start, and what each member has logged, by its name.
     started: float = 0
     logs: dict[str, str] = field(default_factory=dict)
+    # The metrics of each member that answered at the end, by its name.
+    scrapes: dict[str, str] = field(default_factory=dict)

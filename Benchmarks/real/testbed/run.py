@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import copy
 import os
 import pickle
 import subprocess
@@ -85,7 +86,13 @@ async def _run(plan: Plan) -> Record:
             times = member.election_times()
             record.elections += [Election(moment - clock.zero, host.name) for moment in times]
     record.elections.sort(key=lambda election: election.time)
-    return record
+    # The clients go on while the members are scraped, which must not change the record.
+    final = copy.deepcopy(record)
+    for cluster in clusters:
+        for host, member in cluster.members.items():
+            if scrape := await member.scrape():
+                final.scrapes[host.name] = scrape
+    return final
 
 
 async def _main() -> NoReturn:

@@ -78,7 +78,9 @@ class JudgingTests(FolderTestCase):
     def test_kept_logs_count_from_the_start_and_replace_nothing(self) -> None:
         line = '{"ts":"1970-01-01T00:01:42.500Z"}'
         record = Record([Request("b", "put", 1)], started=100, logs={"etcd/a": f"{line}\npanic\n"})
+        record.scrapes = {"etcd/a": "etcd_server_is_leader 1\n"}
         folders = [logs.keep(record, "test", self.folder) for _ in range(2)]
         self.assertEqual([folder.name for folder in folders], ["test-1", "test-2"])
         self.assertEqual((folders[1] / "etcd-a.log").read_text(), f"2.500 {line}\npanic\n")
+        self.assertEqual((folders[1] / "etcd-a.txt").read_text(), "etcd_server_is_leader 1\n")
         self.assertIn("b,put,1,,False", (folders[1] / "requests.csv").read_text())
