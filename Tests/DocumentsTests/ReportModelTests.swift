@@ -15,7 +15,7 @@ final class ReportModelTests: XCTestCase {
       var table = ReportTable("name", labels: ["a"])
       table.add(.init(title: "value"), ["1"])
       var steps = ReportSection("Steps", [.list(["first"])])
-      steps.titleFormats = ReportFormat.allCases
+      steps.titleFormats = ReportFormat.documents
       let text = ReportBlock.group(ReportBlock.paragraphs(["Set `x`.", "", "Done."]))
       let sections = [
         ReportSection("Numbers", [text, .table(table)]), ReportSection("Empty", []), steps,
@@ -37,8 +37,8 @@ final class ReportModelTests: XCTestCase {
   }
 
   func testRestrictedContentIsComputedAndShownOnlyInItsFormat() {
-    for owner in ReportFormat.allCases {
-      for format in ReportFormat.allCases {
+    for owner in ReportFormat.documents {
+      for format in ReportFormat.documents {
         func blocks(_ text: String) -> [ReportBlock] {
           XCTAssertEqual(format, owner)
           return [.paragraph(text)]

@@ -1,6 +1,7 @@
 import FedsimPlanning
 import FedsimResults
 import FedsimScorecards
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -23,16 +24,45 @@ final class ReportPageTests: XCTestCase {
     html.split(separator: "<").map { $0.drop { $0 != ">" }.dropFirst() }.joined()
   }
 
-  func testAPageOpensWithTheVerdictTheKeyFiguresAndTheOutage() throws {
+  func testAPageOpensWithTheVerdictTheLatencyTheTableAndTheReplay() throws {
     try LongRun.require()
     let report = try comparison()
     let cover = report.cover()
     XCTAssertEqual(cover.title, "Stretched cluster vs. federation")
     XCTAssertEqual(
       cover.summary[0], ReportSummary(try Samples.outcomes.get()).verdict(isBrief: true).lead)
-    XCTAssertTrue(cover.pictures.contains { if case .diagram = $0 { true } else { false } })
-    let titles = report.sections.filter { !$0.blocks(in: .html).isEmpty }.map(\.title)
-    XCTAssertEqual(titles.prefix(2), ["Scorecard", "Causes"])
+    let chart = cover.pictures.firstIndex { if case .lineCharts = $0 { true } else { false } }
+    let table = cover.pictures.firstIndex { if case .table = $0 { true } else { false } }
+    XCTAssertEqual(try XCTUnwrap(chart) + 1, table)
+    let open = report.sections.filter { !$0.isCollapsed && !$0.blocks(in: .html).isEmpty }
+    // The checks are open because one of them fails.
+    XCTAssertEqual(open.map(\.title), ["Replay", "Checks in the scenario files"])
+  }
+
+  func testTheReplayShowsWhichSideOfAPartitionWorks() throws {
+    try LongRun.require()
+    func state(_ design: String) throws -> MemberMap.State {
+      let yaml = """
+        duration: 20s
+        regions: [a, b, c]
+        faults: [{ at: 5s, kind: partition, isolate: c }]
+        \(design)
+        """
+      let outcome = try simulate(yaml: yaml, ["rtt=20ms"])
+      let history = MemberHistory(outcome, outcome.runs[0])
+      let builder = ReplayViewBuilder(
+        name: BadgedName(""), history: history, duration: outcome.duration)
+      return try XCTUnwrap(builder.replay(sharingAxesWith: [builder]).snapshots.last).state
+    }
+    let local = try state(
+      "groups: [{ name: local, perRegion: 3 }]\nfederation: { strategy: peerWatch }")
+    XCTAssertEqual(local.sites, ["has a leader", "has a leader", "works alone"])
+    XCTAssertEqual(Set(local.members[2]), [.leader, .follower])
+    XCTAssertEqual(local.links, [.busy, .cut, .cut])
+    let stretched = try state("groups: [{ name: etcd, members: [a, b, c], leader: a }]")
+    XCTAssertEqual(stretched.sites, ["leader", "follower", "cut off"])
+    let majority = try state("groups: [{ name: etcd, members: { a: 1, b: 1, c: 3 }, leader: c }]")
+    XCTAssertEqual(majority.sites, ["cut off", "cut off", "leader"])
   }
 
   func testAWinnerIsMarkedOnlyWhereTheDesignsAreComparable() throws {

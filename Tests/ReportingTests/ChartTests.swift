@@ -45,7 +45,7 @@ final class ChartTests: XCTestCase {
         var options = ReportOptions(
           display: DisplayOptions(width: width, charset: .braille), charts: [kind])
         options.display.height = height
-        let chart = TerminalCharts(
+        let chart = MetricCharts(
           outcomes: outcomes, judgements: [], options: options, frame: ReportFrame(options.display)
         )
         .lines(
@@ -69,10 +69,10 @@ final class ChartTests: XCTestCase {
       XCTAssertTrue(chart.contains { $0.hasPrefix("Read latency") }, "\(chart)")
       return String(try XCTUnwrap(chart.first { $0.contains("\(label) +") }).dropFirst(9))
     }
-    XCTAssertTrue(try row(.percentiles, " 10 ms").hasPrefix("****"))
-    XCTAssertTrue(try row(.percentiles, " 1 s").hasSuffix("**** 1.00 s"))
-    XCTAssertGreaterThan(try row(.cdf, " 50%").count { $0 == "*" }, 60)
-    XCTAssertEqual(try row(.cdf, "100%").count { $0 == "*" }, 1)
+    XCTAssertTrue(try row(.percentiles, " 10 ms").hasPrefix("----"))
+    XCTAssertTrue(try row(.percentiles, " 1 s").hasSuffix("---- 1.00 s"))
+    XCTAssertGreaterThan(try row(.cdf, " 50%").count { $0 == "-" }, 60)
+    XCTAssertEqual(try row(.cdf, "100%").count { $0 == "-" }, 1)
   }
 
   func testARegionHasItsOwnCurveOrPanel() {

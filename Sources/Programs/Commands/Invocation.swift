@@ -98,10 +98,11 @@ package struct Invocation: Sendable {
     let context = CommandContext(
       terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
       words: words, evidence: evidence)
-    if let path = options.output, [".html", ".htm"].contains(where: path.lowercased().hasSuffix),
-      !arguments.isGiven(GlobalOptions.format.spec), type.formats.contains(.html)
+    let chosen = arguments.isGiven(GlobalOptions.format.spec) ? format : nil
+    if let path = options.output, !command.writesData,
+      let warning = OutputName(path: path).warning(chosen: chosen, available: formats)
     {
-      context.warn("'\(path)' gets plain text; for a web page, add --format html")
+      context.warn(warning)
     }
     do throws(CommandFailure) {
       if let folder { return try folder.perform(command, in: context) }

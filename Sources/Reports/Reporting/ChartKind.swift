@@ -11,9 +11,12 @@ public enum ChartKind: String, CaseIterable, Sendable {
     case .table: "All metrics of the scenarios side by side, relative to the first (compare only)."
     case .summary: "All metrics of one scenario as a table (run only)."
     case .latency: "The distribution of each latency, and the main one over time."
-    case .percentiles: "Latency by percentile, for each kind of request."
-    case .cdf: "The share of requests that finish within a given latency."
-    case .histogram: "The distribution of latencies."
+    case .percentiles:
+      "Latency by percentile, for each kind of request. A curve ends where the answers do."
+    case .cdf:
+      "The share of all requests that are answered within a given latency. A curve ends at the "
+        + "success rate."
+    case .histogram: "The distribution of latencies, and the share of requests without an answer."
     case .timeline: "Latency, throughput, failures, faults and leaders over time."
     case .heatmap: "Round trips between regions, and p99 write latency by client region."
     case .leaders: "The Raft role of each member over time."

@@ -7,7 +7,7 @@ package protocol Reportable {
 }
 
 extension Reportable {
-  /// Returns the report as terminal text, Markdown or a self-contained HTML page.
+  /// Returns the report as terminal text, Markdown, or a self-contained page or picture.
   package func rendered(as format: ReportFormat, _ options: ReportOptions) -> String {
     let frame = ReportFrame(options.display, format)
     return report(options, in: frame).rendered(in: frame)

@@ -36,7 +36,7 @@ struct PlanScreen {
     }
     let lists = details.filter { !$0.items.isEmpty }.map { title, items in
       var section = ReportSection(title, [.list(items)])
-      section.titleFormats = ReportFormat.allCases
+      section.titleFormats = ReportFormat.documents
       return section
     }
     // A terminal has room for three designs side by side.

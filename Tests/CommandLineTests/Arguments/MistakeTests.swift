@@ -57,7 +57,7 @@ final class MistakeTests: XCTestCase {
       (
         "run --export yaml=x.yml x",
         "The value 'yaml=x.yml' is invalid for '--export <fmt=file>'. Valid values: json, csv, "
-          + "markdown, html, ndjson, openmetrics, junit, hgrm, hlog, perfetto.",
+          + "markdown, html, svg, ndjson, openmetrics, junit, hgrm, hlog, perfetto.",
         "run", #line
       ),
     ]

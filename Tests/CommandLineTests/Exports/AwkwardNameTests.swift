@@ -17,9 +17,8 @@ import XCTest
 
 /// Sends awkward names through every output format.
 final class AwkwardNameTests: XCTestCase {
-  private static let documents = GlobalOptions.Format.allCases.filter { $0 != .html }.map(
-    \.rawValue)
-  private static let formats = documents + ToolFormat.severalRuns.map(\.rawValue)
+  private static let documents = ["text", "json", "csv", "markdown"]
+  private static let formats = documents + ["svg"] + ToolFormat.severalRuns.map(\.rawValue)
 
   private func json(_ text: String) -> String { JSONNode.string(text).text(.compact) }
 

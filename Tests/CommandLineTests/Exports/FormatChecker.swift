@@ -35,6 +35,10 @@ enum FormatChecker {
       if head[0] == "scenario": return [row[0] for row in rows]
 
     def read_markdown(text):
+      # A fence must be longer than any run of backticks in its block.
+      for block in re.finditer(r"(?ms)^(`{3,})text\n(.*?)^\1\n", text):
+        assert block[1] not in block[2], block[0]
+        text = text.replace(block[0], "x\n")
       # Without escapes and fedsim's own markup, no character with a meaning may be left.
       for block in re.sub(r"\\[!-/:-@\[-`{-~]", "x", text).strip().split("\n\n"):
         lines = block.split("\n")
@@ -47,6 +51,13 @@ enum FormatChecker {
           line = re.sub(r"^#{2,3} |^- (. )?\*\*[^*]*\*\*|`[\w.]+`", "x", line)
           if block.startswith("- "): line = line.removeprefix("- ")
           assert not re.search(r"[\\`*_~\[\]<>&#|$]|://|www\.|^( |[-+] |\d+[.)] )", line), line
+
+    def read_svg(text):
+      root = ElementTree.fromstring(text.encode())
+      tags = {element.tag.removeprefix("{http://www.w3.org/2000/svg}") for element in root.iter()}
+      assert {"svg", "title", "text"} <= tags <= set(
+        "svg title style rect text line path circle g".split()), tags
+      assert not [name for element in root.iter() for name in element.attrib if "href" in name]
 
     def read_html(text):
       class Reader(html.parser.HTMLParser):
@@ -115,9 +126,9 @@ enum FormatChecker {
       text = open(os.path.join(sys.argv[1], name), encoding="utf-8", newline="").read()
       assert text.strip()
       # A page is not written to a terminal, and may have text in either direction.
-      hidden = ("Cc",) if format == "html" else ("Cc", "Cf", "Zl", "Zp", "Cn")
+      hidden = ("Cc",) if format in ("html", "svg") else ("Cc", "Cf", "Zl", "Zp", "Cn")
       found = {c for c in text if unicodedata.category(c) in hidden} - {"\n"}
-      assert found <= ({"\t"} if format == "html" else set()), found
+      assert found <= ({"\t"} if format in ("html", "svg") else set()), found
       labels = globals()["read_" + format](text)
       if labels is not None and command != "one": assert len(set(labels)) == 2, set(labels)
     """#

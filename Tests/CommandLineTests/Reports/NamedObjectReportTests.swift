@@ -68,7 +68,9 @@ final class NamedObjectReportTests: XCTestCase {
       let page = try read("\(folder)/a.html")
       assert(page, has: "&lt;b&gt;|x", "&lt;i&gt;&amp;*a*, stale")
       XCTAssertFalse(page.contains("<b>|x") || page.contains("<i>&"))
+      // The chart is in a code block, which shows its text as it is.
       let markdown = output("report", saved, "--format", "markdown")
+        .replacing(/```.*?```/, with: "")
       XCTAssertFalse(markdown.contains("<b>|x") || markdown.contains("<i>&*a*"), markdown)
       assert(output("report", saved, "--chart", "objects", "--accessible"), has: "s green 27.")
     }

@@ -93,8 +93,13 @@ final class SweepChartTests: XCTestCase {
   func testASCIIDrawsADistributionAsABoxWithWhiskers() {
     var histogram = Histogram()
     for value in Int64(100)...1_000 { histogram.record(value * value) }
-    let box = String(
-      LatencyStrips.box(of: histogram, LogAxis(covering: [1_000, 2_000_000]), width: 50))
+    func strip(unanswered: Int64) -> String {
+      let requests = LatencyDistribution(answered: histogram, unanswered: unanswered)
+      return LatencyStrips.strip(
+        of: requests, LogAxis(covering: [1_000, 2_000_000]), width: 50, .ascii)
+    }
+    let (box, open) = (strip(unanswered: 0), strip(unanswered: 2 * histogram.count))
+    XCTAssertNotNil(open.wholeMatch(of: #/ +\|-+\[=+×/#), "The median got no answer: \(open)")
     XCTAssertNotNil(box.wholeMatch(of: #/ +\|-+\[=+#=+\]-+\| +/#), box)
   }
 }

@@ -5,14 +5,14 @@ import FedsimSimKernel
 /// The options that every subcommand takes, before or after its name.
 package struct GlobalOptions: Sendable {
   /// The forms that most documents have.
-  package enum Format: String, CaseIterable, Sendable { case text, json, csv, markdown, html }
+  package enum Format: String, CaseIterable, Sendable { case text, json, csv, markdown, html, svg }
 
   private static let tools = ToolFormat.allCases.map(\.rawValue)
 
   package static let format = ValueOption<FormatChoice>(
     "--format <format>",
-    "Output format: text, json, csv, markdown or html. Simulation results can also be written as "
-      + "\(tools.joined(separator: ", ")). (default: text)",
+    "Output format: text, json, csv, markdown, html, or svg for a chart. Simulation results can "
+      + "also be written as \(tools.joined(separator: ", ")). (default: text)",
     words: Format.allCases.map(\.rawValue) + tools, read: FormatChoice.read)
   package static let output = ValueOption<String>(
     "-o, --output <file>",

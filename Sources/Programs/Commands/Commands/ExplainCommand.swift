@@ -44,7 +44,8 @@ package struct ExplainCommand: Subcommand {
     name: "explain", purpose: .insight,
     summary: "Look up a key, metric or code, or trace an object or a failing trial.",
     overview:
-      "Print the reference entry of a scenario key, a metric, a diagnostic code or an invariant. "
+      "Print the reference entry of a scenario key, a metric, a chart, a diagnostic code or an "
+      + "invariant. "
       + "The topics \(ReferenceTopic.all.map { $0.words[0] }.listed) have an example each. "
       + "Given a scenario with a federation instead, follow one object through writes, "
       + "synchronization and reads, or under GitOps one commit. "
@@ -131,8 +132,11 @@ package struct ExplainCommand: Subcommand {
   private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let entries = ReferenceManual.entries(named: path)
     let topic = ReferenceTopic.named(path)
-    guard !entries.isEmpty || topic != nil else {
-      let names = ReferenceTopic.all.flatMap(\.words) + ReferenceManual.all.map(\.name)
+    let isAboutCharts = ["chart", "charts"].contains(path.lowercased())
+    let charts = ReferenceManual.charts.filter { isAboutCharts || $0.name == path.lowercased() }
+    guard !entries.isEmpty || topic != nil || !charts.isEmpty else {
+      let known = ReferenceManual.all + ReferenceManual.charts
+      let names = ReferenceTopic.all.flatMap(\.words) + known.map(\.name)
       let lastParts = names.compactMap { $0.split(separator: ".").last.map(String.init) }
       let hint = nearestName(to: path, among: names + lastParts).map { "Did you mean '\($0)'?" }
       throw CommandFailure(
@@ -141,12 +145,15 @@ package struct ExplainCommand: Subcommand {
           + (hint ?? "'fedsim explain scenario' lists the keys."))
     }
     let width = min(100, context.reportOptions(isFile: false).display.width)
-    let found =
+    func text(of entries: [ReferenceEntry]) -> String {
       entries.count > 3
-      ? "'\(path)' matches several entries:\n\n"
-        + ReportTable.list(entries.map { [$0.name, $0.summary] }, in: width)
-      : entries.map { $0.text(width: width) }.joined(separator: "\n")
-    let parts = [found, topic?.text(width: width) ?? ""].filter { !$0.isEmpty }
+        ? "'\(path)' matches several entries:\n\n"
+          + ReportTable.list(entries.map { [$0.name, $0.summary] }, in: width)
+        : entries.map { $0.text(width: width) }.joined(separator: "\n")
+    }
+    let parts = [text(of: entries), topic?.text(width: width) ?? "", text(of: charts)].filter {
+      !$0.isEmpty
+    }
     try context.deliver(parts.joined(separator: "\n"))
     return .done
   }

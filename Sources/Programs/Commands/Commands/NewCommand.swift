@@ -24,6 +24,7 @@ struct NewCommand: Subcommand {
       "fedsim new karmada -o karmada.yaml",
     ])
   static let formats: [GlobalOptions.Format] = [.text, .json]
+  let writesData: Bool = true
 
   private let template: Templates.Template
   private let output: ScenarioOutput

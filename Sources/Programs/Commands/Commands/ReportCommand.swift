@@ -64,19 +64,27 @@ struct ReportCommand: Subcommand {
         "'\(source)' is \(kind.map { "\($0.phrase), " } ?? "")not a saved result. Create one with "
           + "'fedsim run <scenario> --save <file>'.")
     }
-    guard [.text, .html].contains(context.options.format), shared.exports.isEmpty,
-      shared.charts == nil
-    else {
+    let available: [GlobalOptions.Format] = [.text, .html] + (saved.hasChart ? [.svg] : [])
+    let wanted = [context.options.format] + shared.exports.map(\.format.document)
+    guard wanted.allSatisfy({ $0.map(available.contains) == true }), shared.charts == nil else {
+      let others =
+        saved.hasChart
+        ? "with --html, or with --format svg."
+        : "or with --html. For a chart, give 'fedsim compare' the scenarios or their saved runs."
       throw CommandFailure(
         .usage,
         "'\(source)' contains only summary figures, so it can be shown only as its command "
-          + "printed it, or with --html."
-      )
+          + "printed it, \(others)")
+    }
+    func render(_ format: GlobalOptions.Format, isFile: Bool) -> String {
+      let shown: ReportFormat = format == .html ? .html : format == .svg ? .svg : .terminal
+      return saved.rendered(as: shown, context.reportOptions(isFile: isFile))
+    }
+    for export in shared.exports {
+      try OutputFile(export.path).write(render(export.format.document ?? .text, isFile: true))
     }
     try saved.writePage(to: shared.pagePath, context.reportOptions(isFile: true))
-    try context.publish {
-      saved.rendered(as: $0 == .html ? .html : .terminal, context.reportOptions(isFile: $1))
-    }
+    try context.publish(render)
     return saved.exitCode
   }
 }

@@ -22,6 +22,7 @@ struct SchemaCommand: Subcommand {
     count: 1...1,
     examples: ["fedsim schema scenario > fedsim-scenario.schema.json"])
   static let formats: [GlobalOptions.Format] = [.text, .json]
+  let writesData: Bool = true
 
   private let subject: Subject
 

@@ -39,7 +39,7 @@ struct SweepCommand: Subcommand {
       vary.spec, find.spec,
     ] + WhatIfOptions.specs + [
       seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
-      SimulationOptions.html.spec, SimulationOptions.jobs.spec,
+      SimulationOptions.html.spec, SimulationOptions.export.spec, SimulationOptions.jobs.spec,
     ] + KeepOptions.specs,
     examples: [
       "fedsim sweep builtin:etcd-{stretched,federated} --vary rtt=20ms,200ms",
@@ -62,6 +62,7 @@ struct SweepCommand: Subcommand {
   private let overrides: [String]
   private let metrics: [RequestedMetric]?
   private let pagePath: String?
+  private let exports: [Export]
   private let outputs: OutputPlan
   private let jobs: Int
 
@@ -78,7 +79,9 @@ struct SweepCommand: Subcommand {
     overrides = try parsed.all(SharedOptions.set)
     metrics = try parsed.joined(CompareOptions.metric)
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: sources.flatMap(\.files))
+    exports = try parsed.all(SimulationOptions.export)
+    outputs = try OutputPlan(
+      parsed, paths: [pagePath] + exports.map(\.path), inputs: sources.flatMap(\.files))
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     guard 1...2 ~= variations.count else {
       throw parsed.error(
@@ -108,6 +111,7 @@ struct SweepCommand: Subcommand {
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     if !context.isShard { try outputs.checkCreatable() }
+    try context.checkFormats(exports, scenarios: 2)
     whatIf.explain(in: context)
     for note in notes { context.note(note) }
     let sweep = Sweep(
@@ -138,6 +142,7 @@ struct SweepCommand: Subcommand {
     }
     try report.writePage(to: pagePath, reportOptions(isFile: true))
     let measured = EvaluatedOutcomes(outcomes, outcomes.map { Judgement($0) })
+    try context.write(exports, measured) { report.document($0, reportOptions(isFile: true)) }
     try context.publish(measured) { report.document($0, reportOptions(isFile: $1)) }
     return report.isInterrupted ? .interrupted : .done
   }

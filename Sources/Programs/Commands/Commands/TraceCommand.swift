@@ -80,6 +80,7 @@ package struct TraceCommand: Subcommand {
       + "time."
   )
   package static let formats: [GlobalOptions.Format] = [.text, .json, .markdown, .html]
+  package var writesData: Bool { form != nil }
 
   /// The format of an export; nil for a drawing.
   package let form: Form?
@@ -167,7 +168,7 @@ package struct TraceCommand: Subcommand {
       case .json: report.json
       case .html: report.rendered(as: .html, options)
       case .markdown: report.rendered(as: .markdown, options)
-      case .text, .csv: report.rendered(as: .terminal, options)
+      case .text, .csv, .svg: report.rendered(as: .terminal, options)
       }
     }
     return .done

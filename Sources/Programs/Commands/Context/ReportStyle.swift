@@ -11,6 +11,7 @@ extension CommandContext {
       for: stream, in: surroundings)
     var display = DisplayOptions()
     display.charset = DisplayOptions.Charset.decide(options.charset, for: stream, in: surroundings)
+    if options.charset != .auto { display.embeddedCharset = display.charset }
     (display.color, display.has256Colors) = (color != .none, color != .sixteen)
     (display.theme, display.timeUnit) = (options.theme, options.timeUnit)
     display.accessible = options.isAccessible
@@ -29,6 +30,7 @@ extension Exportable {
     case .text: rendered(as: .terminal, options)
     case .markdown: rendered(as: .markdown, options)
     case .html: rendered(as: .html, options)
+    case .svg: rendered(as: .svg, options)
     case .json: json(options)
     case .csv: csv(options)
     }

@@ -9,6 +9,9 @@ package protocol Subcommand: Sendable {
   /// Those for other tools.
   static var toolFormats: [ToolFormat] { get }
 
+  /// Whether its plain output is a file for programs, such as a scenario, and not a report.
+  var writesData: Bool { get }
+
   /// Takes the values out of a parsed command line, and refuses those that do not fit together.
   init(_ arguments: ParsedArguments) throws(UsageError)
 
@@ -21,9 +24,11 @@ package protocol Subcommand: Sendable {
 extension Subcommand {
   package static var formats: [GlobalOptions.Format] {
     let hasPage = spec.options.contains { $0.name == SimulationOptions.html.spec.name }
-    return GlobalOptions.Format.allCases.filter { $0 != .html || hasPage }
+    let hasCharts = spec.options.contains { $0.name == SimulationOptions.export.spec.name }
+    return [.text, .json, .csv, .markdown] + (hasPage ? [.html] : []) + (hasCharts ? [.svg] : [])
   }
   package static var toolFormats: [ToolFormat] { [] }
+  package var writesData: Bool { false }
 
   package static func command(for arguments: ParsedArguments) throws(UsageError) -> any Subcommand {
     try Self(arguments)

@@ -54,6 +54,7 @@ struct ImportCommand: Subcommand {
         ])
     ])
   static let formats: [GlobalOptions.Format] = [.text, .json]
+  let writesData: Bool = true
 
   private let paths: [String]
   private let assignments: [RegionAssignment]

@@ -29,7 +29,7 @@ package struct Listing: Sendable {
     case .text: text(width: width)
     case .json: json
     case .csv: csv
-    case .html: preconditionFailure("a command without a web page has accepted that format")
+    case .html, .svg: preconditionFailure("a command without charts has accepted that format")
     case .markdown: MarkdownRenderer.table(columns, rows, keepsCode: true)
     }
   }

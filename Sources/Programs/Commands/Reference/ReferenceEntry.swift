@@ -1,8 +1,8 @@
 import FedsimDocuments
 import FedsimText
 
-/// The description of one scenario key, metric, diagnostic code or invariant. `fedsim explain`
-/// prints it, and the reference pages of the manual are generated from it.
+/// The description of one scenario key, metric, diagnostic code, invariant or chart. `fedsim
+/// explain` prints it, and the reference pages of the manual are generated from it.
 struct ReferenceEntry: Sendable {
   enum Kind: String, Sendable {
     case key = "KEY"
@@ -10,6 +10,7 @@ struct ReferenceEntry: Sendable {
     case metric = "METRIC"
     case diagnostic = "CODE"
     case invariant = "INVARIANT"
+    case chart = "CHART"
   }
 
   let kind: Kind

@@ -1,4 +1,5 @@
 import FedsimInvariantCatalogue
+import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 
@@ -36,6 +37,13 @@ enum ReferenceManual {
       facts: [
         ("Title", invariant.title), ("Class", invariant.kind.rawValue),
       ])
+  }
+
+  /// The charts. Some share their name with a key or a topic, so they are looked up in addition.
+  static let charts: [ReferenceEntry] = ChartKind.allCases.map { kind in
+    ReferenceEntry(
+      kind: .chart, name: kind.rawValue, summary: kind.meaning,
+      facts: [("Use", "--chart \(kind.rawValue)")])
   }
 
   static var all: [ReferenceEntry] { keys + metrics + diagnostics + invariants }

@@ -7,6 +7,7 @@ import FedsimSimKernel
 struct TraceExportCommand: Subcommand {
   static let spec = TraceCommand.spec
   static let formats = TraceCommand.formats
+  let writesData: Bool = true
 
   private let options: TraceCommand
 

@@ -14,6 +14,8 @@ package struct DisplayOptions: Equatable, Sendable {
   /// The rows of the terminal; nil for a pipe or a file.
   package var height: Int?
   package var charset: Charset
+  /// The characters of the charts that Markdown and SVG include as text.
+  package var embeddedCharset: Charset = .block
   /// Whether SGR codes are written; without, no escape byte is.
   package var color: Bool = false
   /// False on terminals with 16 colours.

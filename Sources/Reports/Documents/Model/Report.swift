@@ -1,12 +1,15 @@
 /// An output format that has a renderer for `Report`.
-package enum ReportFormat: CaseIterable, Sendable {
-  case terminal, markdown, html
+package enum ReportFormat: Sendable {
+  case terminal, markdown, html, svg
+
+  /// The formats that hold text and tables. An SVG picture holds only charts.
+  package static let documents: [ReportFormat] = [.terminal, .markdown, .html]
 }
 
 /// The content of a report, as sections of paragraphs, lists, tables and charts.
-/// `TerminalRenderer`, `MarkdownRenderer` and `HTMLRenderer` turn it into text.
+/// Each `ReportFormat` has a renderer that turns it into text.
 package struct Report {
-  /// Returns the title, key figures and footer. Only the HTML renderer calls it.
+  /// Returns the title, key figures and footer. Only the HTML and SVG renderers call it.
   package var cover: () -> PageCover
   package var sections: [ReportSection]
 
@@ -15,12 +18,13 @@ package struct Report {
     self.sections = sections
   }
 
-  /// Returns the report as terminal text, Markdown or a self-contained HTML page.
+  /// Returns the report as terminal text, Markdown, or a self-contained page or picture.
   package func rendered(in frame: ReportFrame) -> String {
     switch frame.format {
     case .terminal: TerminalRenderer(self, in: frame).text
     case .markdown: MarkdownRenderer.text(of: self)
     case .html: HTMLRenderer(self).text
+    case .svg: SVGRenderer.text(of: self)
     }
   }
 }
@@ -79,7 +83,7 @@ package struct ReportSection {
 
   /// Creates a section that appears in `formats`. The blocks are computed only for those formats.
   package init(
-    _ title: String = "", in formats: [ReportFormat] = ReportFormat.allCases,
+    _ title: String = "", in formats: [ReportFormat] = ReportFormat.documents,
     isCollapsed: Bool = false, _ blocks: @autoclosure @escaping () -> [ReportBlock]
   ) {
     (self.title, self.isCollapsed, content) = (title, isCollapsed, .restricted(formats, blocks))
@@ -111,9 +115,11 @@ package enum ReportBlock {
 
   /// Small print that explains the previous block (HTML only).
   case smallPrint(String)
-  /// Preformatted text, such as a scenario file (HTML only).
+  /// Preformatted text, such as a scenario file or a chart of characters (not on a terminal).
   case code(String)
   case lineChart(LineChart)
+  /// Line charts with the same axes, side by side where a page has room.
+  case lineCharts([LineChart])
   case lanes(LaneChart)
   /// Waterfall charts, side by side where there is room (HTML only).
   case waterfalls([WaterfallChart])

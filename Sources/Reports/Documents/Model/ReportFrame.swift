@@ -11,7 +11,7 @@ package struct ReportFrame {
   let isNarrow: Bool
   package let options: DisplayOptions
 
-  /// Creates a frame. Markdown and HTML ignore the terminal's width and have no character charts.
+  /// Creates a frame. The other formats ignore the terminal's width and have no character charts.
   package init(_ options: DisplayOptions, _ format: ReportFormat = .terminal) {
     var options = options
     options.width = min(max(options.width, 40), 200)
@@ -23,7 +23,17 @@ package struct ReportFrame {
     (self.format, self.options) = (format, options)
   }
 
+  /// Creates the frame of the character charts that Markdown and SVG include as text.
+  package init(embedding options: DisplayOptions) {
+    var plain = DisplayOptions(charset: options.embeddedCharset, timeUnit: options.timeUnit)
+    plain.accessible = options.accessible
+    self.init(plain)
+  }
+
   package var charset: DisplayOptions.Charset { options.charset }
+
+  /// Whether charts are drawn as vector graphics.
+  package var isGraphical: Bool { format == .html || format == .svg }
 
   /// Returns `text` broken into lines that fit the width of running text.
   package func wrapped(_ text: String, _ style: Style = .plain, indent: Int = 0) -> [Line] {
@@ -55,9 +65,19 @@ package struct ReportFrame {
 
   /// Returns the number of lines that `blocks` take on a terminal.
   package func height(of blocks: [ReportBlock]) -> Int {
+    text(of: blocks).utf8.count { $0 == UInt8(ascii: "\n") }
+  }
+
+  /// Returns what a terminal prints for `blocks` as a code block; empty if it prints nothing.
+  package func preformatted(_ blocks: [ReportBlock]) -> [ReportBlock] {
+    let text = text(of: blocks)
+    return text.isEmpty ? [] : [.code(text)]
+  }
+
+  private func text(of blocks: [ReportBlock]) -> String {
     let report = Report(
       cover: { PageCover(title: "", summary: []) }, sections: [ReportSection("", blocks)])
-    return TerminalRenderer(report, in: self).text.utf8.count { $0 == UInt8(ascii: "\n") }
+    return TerminalRenderer(report, in: self).text
   }
 
   /// Returns the first of `forms` that stays in view above `closingLines`, or else the last.
@@ -78,6 +98,12 @@ package struct ReportFrame {
 /// The characters of charts that differ between character sets. `TerminalRenderer` replaces box
 /// drawing characters by itself.
 extension DisplayOptions.Charset {
+
+  /// The glyphs of a line in the upper, middle and lower third of a row.
+  package var strokes: [Character] { Array(self == .ascii ? "'-." : "▔─▁") }
+
+  /// The glyphs that tell lines apart without colors.
+  package var markers: [Character] { Array(self == .ascii ? "*o#+@%&$" : "●○■□▲△◆◇") }
 
   /// Returns a vertical bar that fills `eighths` eighths of one cell.
   package func verticalBar(eighths: Int) -> Character {

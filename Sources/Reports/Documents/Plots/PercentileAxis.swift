@@ -1,14 +1,12 @@
-import FedsimStatistics
-
 /// A logarithmic x axis of percentiles, on which 90%, 99% and 99.9% are evenly spaced.
 package struct PercentileAxis {
   /// The number of nines in the highest percentile on the axis: 4 means 99.99%.
   let nines: Int
 
   /// Creates an axis up to the highest percentile (p99 to p99.9999) that has at least ten samples
-  /// of the largest histogram above it.
-  package init(for histograms: [Histogram]) {
-    let digits = String(histograms.map(\.count).max() ?? 0).count
+  /// of `largestCount` above it.
+  package init(largestCount: Int64) {
+    let digits = String(largestCount).count
     nines = min(max(digits - 2, 2), 6)
   }
 

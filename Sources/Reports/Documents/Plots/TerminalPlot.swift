@@ -9,8 +9,12 @@ package struct TerminalPlot {
     package var pen: CurvePen
     /// The text at the right end of the curve.
     package var label: String
+    /// Whether the curve has no values beyond its last one, because those requests have failed. It
+    /// then ends in a cross, and its label stands above those of the others.
+    var endsInFailures: Bool
 
-    package init(heights: [Double?], pen: CurvePen, label: String) {
+    package init(heights: [Double?], pen: CurvePen, label: String, endsInFailures: Bool = false) {
+      self.endsInFailures = endsInFailures
       self.heights = heights
       self.pen = pen
       self.label = label
@@ -50,7 +54,7 @@ package struct TerminalPlot {
   /// Returns `curves` drawn in `rows` lines. Earlier ticks win where labels would collide.
   package func lines(_ curves: [Curve], ticks: [AxisTick], rows: Int) -> [Line] {
     var canvas = DotCanvas(columns: columns, rows: rows, frame: frame)
-    for curve in curves.reversed() { canvas.drawCurve(heights: curve.heights, with: curve.pen) }
+    for curve in curves.reversed() { canvas.draw(curve, hasMarkers: curves.count > 1) }
     var labels = [String?](repeating: nil, count: rows)
     for tick in ticks {
       let row = canvas.row(atHeight: tick.position)
@@ -58,7 +62,7 @@ package struct TerminalPlot {
       if labels[near].allSatisfy({ $0 == nil }) { labels[row] = tick.label }
     }
     let ends = curves.compactMap { curve in
-      curve.heights.compactMap(\.self).last.map {
+      (curve.endsInFailures ? 2 : curve.heights.compactMap(\.self).last).map {
         EndLabel(
           text: Span(curve.label, curve.pen.style), height: $0, row: canvas.row(atHeight: $0))
       }

@@ -24,8 +24,16 @@ package enum MarkdownRenderer {
         source.columns.map(\.title), source.rows.map { $0.map(\.text) },
         right: source.columns.indices.filter { source.columns[$0].alignment == .right })
     case .rendered(let text): text
+    case .code(let text): fenced(text)
     default: nil
     }
+  }
+
+  /// Returns `text` between fences that are longer than any run of backticks in it.
+  private static func fenced(_ text: String) -> String {
+    let longestRun = text.unicodeScalars.split { $0 != "`" }.map(\.count).max() ?? 0
+    let fence = String(repeating: "`", count: max(3, longestRun + 1))
+    return "\(fence)text\n\(text)\(text.hasSuffix("\n") ? "" : "\n")\(fence)\n"
   }
 
   /// Returns a table in which the columns with the indexes `right` are aligned to the right.

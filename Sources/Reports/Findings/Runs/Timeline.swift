@@ -59,13 +59,17 @@ extension SeedResult {
     }
   }
 
-  /// Returns the periods in which one of `faults` has cut `member` off from all others. A partition
-  /// that never heals lasts until `end`.
-  package func partitions(of member: String, by faults: [Outcome.FaultSummary], until end: Int64)
-    -> [(start: Int64, end: Int64)]
-  {
-    disruptions.filter { $0.fault(among: faults)?.isolatedMembers.contains(member) == true }
-      .map { ($0.start.time, $0.end ?? end) }
+  /// Returns the periods in which a partition of `outcome` has separated `member` from the majority
+  /// of its own cluster. A cluster that lies on one side of a partition keeps all of its members.
+  package func partitions(of member: String, in outcome: Outcome) -> [(start: Int64, end: Int64)] {
+    let peers = outcome.clusters.first { $0.members.contains(member) }?.members ?? [member]
+    return disruptions.filter { disruption in
+      guard let isolated = disruption.fault(among: outcome.faults)?.isolatedMembers else {
+        return false
+      }
+      let hasMajority = peers.count(where: isolated.contains) * 2 > peers.count
+      return isolated.contains(member) != hasMajority
+    }.map { ($0.start.time, $0.end ?? outcome.duration) }
   }
 }
 

@@ -31,7 +31,7 @@ struct ChartPanel {
   static func panels(of outcomes: [Outcome], _ metric: Metric, by label: LabelName?) -> [ChartPanel]
   {
     let split = label ?? .region
-    let values = Set(outcomes.flatMap { $0.labelValues(split, of: metric) }).sorted()
+    let values = Set(outcomes.flatMap { $0.labelValues(split, ofRequests: metric) }).sorted()
     let prefix = values.commonProvider
     if outcomes.count == 1, (2...maxCurves).contains(values.count) {
       // A region keeps its color in all charts, whichever requests it sends.
@@ -62,7 +62,7 @@ struct ChartPanel {
 
   /// Returns a panel with one curve for each scenario, over all of its clients.
   static func curvePerScenario(_ outcomes: [Outcome], _ metric: Metric) -> ChartPanel {
-    let isPooled = outcomes.contains { $0.labelValues(.region, of: metric).count > 1 }
+    let isPooled = outcomes.contains { $0.labelValues(.region, ofRequests: metric).count > 1 }
     return ChartPanel(
       titleSuffix: isPooled ? " of all regions" : "",
       sources: outcomes.enumerated().map {
@@ -74,15 +74,15 @@ struct ChartPanel {
 }
 
 extension ReportFrame {
-
-  /// Returns the label at the end of one of `count` curves, followed by the curve's plot character
-  /// (such as `*`) if there are several curves and no braille. The first part, a name, is cut if
-  /// the label is too long, so that a value keeps its unit.
-  func curveEndLabel(_ parts: String..., pen: CurvePen, curveCount count: Int) -> String {
-    let mark = charset == .braille || count == 1 ? "" : "(\(pen.mark))"
-    let rest = (parts.dropFirst() + [mark]).filter { !$0.isEmpty }
-    let room = options.width / 3 - 1 - rest.reduce(0) { $0 + $1.columns + 1 }
-    let name = parts.first?.cut(to: max(room, 2)) ?? ""
-    return ([name] + rest).filter { !$0.isEmpty }.joined(separator: " ")
+  /// Returns the label at the end of one of `count` curves, followed by the curve's marker if there
+  /// are several curves and no braille. Only the name is cut if the label is longer than one part
+  /// in `share` of the width.
+  func curveEndLabel(
+    _ name: String, figures: String = "", pen: CurvePen, curveCount count: Int, share: Int = 3
+  ) -> String {
+    let mark = charset == .braille || count == 1 ? "" : "(\(charset.markers[pen.index]))"
+    let rest = [figures, mark].filter { !$0.isEmpty }
+    let room = options.width / share - 1 - rest.reduce(0) { $0 + $1.columns + 1 }
+    return ([name.cut(to: max(room, 2))] + rest).filter { !$0.isEmpty }.joined(separator: " ")
   }
 }

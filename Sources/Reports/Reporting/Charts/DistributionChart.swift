@@ -1,149 +1,171 @@
 import FedsimDocuments
-import FedsimFindings
 import FedsimResults
 import FedsimStatistics
+import FedsimText
 
-/// The distribution of one duration over all seeds: by percentile, as a CDF, or as a histogram.
+/// Distributions over all seeds and on one axis: by percentile, cumulative, or as histograms.
 struct DistributionChart {
-  let kind: ChartKind
-  let metric: Metric
-  let outcomes: [Outcome]
-  /// The label by which the curves are split; nil for the default.
-  let label: LabelName?
-  let frame: ReportFrame
-  /// The labels that the drawn samples must have.
-  var filter: Labels = .none
+  enum Form { case percentiles, cumulative, histogram }
 
-  private typealias Curve = (source: ChartPanel.CurveSource, histogram: Histogram)
+  typealias Curve = DistributionPanel.Curve
 
-  /// Returns one plot for each panel, all on the same axes.
-  func lines() -> [Line] {
-    let panels = ChartPanel.panels(of: outcomes, metric, by: label).map { panel in
-      let curves = panel.sources.map {
-        ($0, $0.outcome.histogram(metric, filter: Labels($0.filter.pairs + filter.pairs)))
+  let form: Form
+  let panels: [DistributionPanel]
+  let ranks: PercentileAxis
+  /// The axis of latencies.
+  let axis: LogAxis
+
+  static let percentTicks: [AxisTick] = [100, 0, 50, 75, 25].map {
+    AxisTick(Double($0) / 100, "\($0)%")
+  }
+
+  init(_ form: Form, _ panels: [DistributionPanel]) {
+    (self.form, self.panels) = (form, panels)
+    ranks = PercentileAxis(largestCount: panels.distributions.map(\.count).max() ?? 0)
+    // A curve by percentile can reach its slowest answer if some requests get none.
+    let hasFailures = panels.distributions.contains { $0.unanswered > 0 }
+    let lastRank = hasFailures ? 1_000_000 : ranks.lastPartsPerMillion
+    axis = panels.axis(covering: 0...(form == .percentiles ? lastRank : 999_000))
+  }
+
+  func title(of panel: DistributionPanel, isDrawn: Bool = true) -> String {
+    let words =
+      switch form {
+      case .percentiles: " by percentile"
+      case .cumulative: ", cumulative"
+      case .histogram: ", as a histogram"
       }
-      return (titleSuffix: panel.titleSuffix, curves: curves.filter { $0.1.count > 0 } as [Curve])
-    }.filter { !$0.curves.isEmpty }
-    let all = panels.flatMap(\.curves).map(\.histogram)
-    let ranks = PercentileAxis(for: all)
-    let ends = all.map { $0.quantile(partsPerMillion: ranks.lastPartsPerMillion) }
-    let axis = LogAxis(covering: all.map { max($0.min, 1) } + ends)
-    let plot = TerminalPlot(frame, right: panels.flatMap { endLabels($0.curves, ranks) })
-    let height =
-      frame.rowsPerPlot(plotCount: panels.count, otherLines: 4 * panels.count + 1)
-    let blocks = panels.map { titleSuffix, curves -> [Line] in
-      guard frame.draws else {
-        return titleLines(titleSuffix)
-          + (kind == .percentiles ? percentileTable(curves) : cdfOrHistogramTable(curves, axis))
+    return panel.subject.capitalizedFirst + words
+      + (panel.includesFaults ? ", including the fault" : "") + (isDrawn ? " (log scale)" : "")
+  }
+
+  /// Returns the height of `curve` at each of `count` points from left to right. A curve by
+  /// percentile has none beyond its answers.
+  func heights(of curve: Curve, count: Int) -> [Double?] {
+    switch form {
+    case .percentiles:
+      var values = curve.requests.quantiles(partsPerMillion: ranks.percentileRanks(count: count))
+      // The slowest answer lies between the last point that has a value and the next one.
+      if let end = values.firstIndex(of: nil), end > 0 {
+        values[end - 1] = curve.requests.answered.max
       }
-      guard kind != .histogram else {
-        return titleLines(titleSuffix) + histogramBars(curves, axis, plot, rows: height)
-          + plot.xAxisLines(axis.ticks)
-      }
-      let drawn = zip(curves, endLabels(curves, ranks)).map { curve, label in
-        let heights =
-          kind == .cdf
-          ? cumulativeShares(curve.histogram, axis, binCount: plot.dotColumns)
-          : curve.histogram.quantiles(
-            partsPerMillion: ranks.percentileRanks(count: plot.dotColumns)
-          )
-          .map(axis.position)
-        return TerminalPlot.Curve(heights: heights, pen: curve.source.pen, label: label)
-      }
-      let percents = [100, 0, 50, 75, 25].map { AxisTick(Double($0) / 100, "\($0)%") }
-      return titleLines(titleSuffix)
-        + plot.lines(drawn, ticks: kind == .cdf ? percents : axis.ticks, rows: height)
-        + plot.xAxisLines(kind == .cdf ? axis.ticks : ranks.ticks.reversed())
+      return values.map { $0.map(axis.position) }
+    case .cumulative: return curve.requests.cumulativeShares(on: axis, binCount: count)
+    case .histogram: return curve.requests.shares(on: axis, binCount: count)
+    }
+  }
+
+  /// Returns the highest share of the requests in any of the `count` bars of any histogram.
+  func highestShare(binCount count: Int) -> Double {
+    let shares = panels.distributions.flatMap { $0.shares(on: axis, binCount: count) }
+    return max(shares.max() ?? 0, 0.01)
+  }
+
+  /// Returns the latency at the right end of a curve by percentile; nil if that request failed.
+  func lastValue(of curve: Curve) -> Int64? {
+    curve.requests.quantiles(partsPerMillion: [ranks.lastPartsPerMillion])[0]
+  }
+}
+
+// MARK: Terminal
+
+extension DistributionChart {
+  /// Returns one plot for each panel, or one table if `frame` draws no charts.
+  func lines(in frame: ReportFrame) -> [Line] {
+    let labels = panels.flatMap { endLabels(of: $0, in: frame) }
+    let plot = TerminalPlot(frame, right: labels, rightShare: 2)
+    let rows = frame.rowsPerPlot(plotCount: panels.count, otherLines: 4 * panels.count + 1)
+    let blocks = panels.map { panel -> [Line] in
+      let heading = frame.titleLines(title(of: panel, isDrawn: frame.draws))
+      guard frame.draws else { return heading + table(of: panel, in: frame).lines(in: frame.width) }
+      let area = form == .histogram ? bars(of: panel, plot, rows) : curves(of: panel, plot, rows)
+      let ticks = form == .percentiles ? ranks.ticks.reversed() : axis.ticks
+      return heading + area + plot.xAxisLines(ticks)
     }
     return joined(blocks)
   }
 
-  private func titleLines(_ titleSuffix: String) -> [Line] {
-    let form =
-      kind == .cdf ? ", cumulative" : kind == .histogram ? ", as a histogram" : " by percentile"
-    let isDisturbed = outcomes.contains(where: \.isDisturbed)
-    return frame.titleLines(
-      metric.entry.title + titleSuffix + form + (isDisturbed ? ", including the fault" : "")
-        + (frame.draws ? " (log scale)" : ""))
+  private func curves(of panel: DistributionPanel, _ plot: TerminalPlot, _ rows: Int) -> [Line] {
+    let drawn = zip(panel.curves, endLabels(of: panel, in: plot.frame)).map { curve, label in
+      TerminalPlot.Curve(
+        heights: heights(of: curve, count: plot.dotColumns), pen: curve.pen, label: label,
+        endsInFailures: form == .percentiles && lastValue(of: curve) == nil)
+    }
+    // With one row more than a multiple of four, each quarter has a row of its own.
+    guard form == .cumulative else { return plot.lines(drawn, ticks: axis.ticks, rows: rows) }
+    return plot.lines(drawn, ticks: Self.percentTicks, rows: max(rows / 4 * 4 + 1, 9))
   }
 
-  /// Returns the text at the end of each curve: its name, and its value if the curve ends at one.
-  private func endLabels(_ curves: [Curve], _ ranks: PercentileAxis) -> [String] {
-    curves.map { source, histogram in
-      let last = histogram.quantile(partsPerMillion: ranks.lastPartsPerMillion)
-      let value =
-        kind == .percentiles ? Quantity.duration.text(last, unit: frame.options.timeUnit) : ""
+  /// Returns the text at the end of each curve: its name, its last value and its failures.
+  private func endLabels(of panel: DistributionPanel, in frame: ReportFrame) -> [String] {
+    panel.curves.map { curve in
+      guard form != .histogram else {
+        return [curve.name, curve.requests.failureLabel].max { $0.columns < $1.columns } ?? ""
+      }
+      let last = form == .percentiles ? lastValue(of: curve) : nil
+      let value = last.map { Quantity.duration.text($0, unit: frame.options.timeUnit) } ?? ""
+      let figures = [value, curve.requests.failureLabel].filter { !$0.isEmpty }
+      let isNamed = !curve.name.isEmpty && curve.requests.unanswered > 0
       return frame.curveEndLabel(
-        source.name, value, pen: source.pen, curveCount: kind == .histogram ? 1 : curves.count)
-    }
-  }
-
-  /// Returns the share of the samples in each of `count` equal parts of `axis`.
-  static func sampleShares(_ histogram: Histogram, _ axis: LogAxis, binCount count: Int)
-    -> [Double]
-  {
-    var bins = [Double](repeating: 0, count: count)
-    for (value, samples) in histogram.nonZero {
-      let bin = min(count - 1, Int(axis.position(value) * Double(count)))
-      bins[bin] += Double(samples) / Double(histogram.count)
-    }
-    return bins
-  }
-
-  /// Returns the share of the samples up to the end of each of `count` equal parts of `axis`.
-  private func cumulativeShares(_ histogram: Histogram, _ axis: LogAxis, binCount count: Int)
-    -> [Double]
-  {
-    var sum = 0.0
-    return Self.sampleShares(histogram, axis, binCount: count).map { share in
-      sum = min(1, sum + share)
-      return sum
+        curve.name + (isNamed ? ":" : ""), figures: figures.joined(separator: ", "), pen: curve.pen,
+        curveCount: panel.curves.count, share: 2)
     }
   }
 
   /// Returns a histogram for each curve, one below the other and on the same scale.
-  private func histogramBars(_ curves: [Curve], _ axis: LogAxis, _ plot: TerminalPlot, rows: Int)
-    -> [Line]
-  {
-    let shares = curves.map { Self.sampleShares($0.histogram, axis, binCount: plot.columns) }
-    let (top, rows) = (shares.joined().max() ?? 1, max(2, rows / curves.count))
-    return zip(curves, shares).flatMap { curve, shares in
-      (0..<rows).reversed().map { row in
+  private func bars(of panel: DistributionPanel, _ plot: TerminalPlot, _ rows: Int) -> [Line] {
+    let (top, rows) = (highestShare(binCount: plot.columns), max(2, rows / panel.curves.count))
+    return panel.curves.flatMap { curve in
+      let shares = curve.requests.shares(on: axis, binCount: plot.columns)
+      return (0..<rows).reversed().map { row in
         let cells = shares.map { share in
-          frame.charset.verticalBar(
+          plot.frame.charset.verticalBar(
             eighths: Int((share / top * Double(rows * 8)).rounded(.up)) - row * 8)
         }
-        let label = row == rows - 1 ? PlainNumber.share(Int64(top * 1e6)) : row == 0 ? "0%" : ""
-        let name = row == 0 ? curve.source.name : ""
-        return plot.labeledRow(label, String(cells), name, style: curve.source.pen.style)
+        let left = row == rows - 1 ? PlainNumber.share(Int64(top * 1e6)) : row == 0 ? "0%" : ""
+        let right = row == 1 ? curve.name : row == 0 ? curve.requests.failureLabel : ""
+        return plot.labeledRow(left, String(cells), right, style: curve.pen.style)
       }
     }
   }
 
-  /// Returns the percentiles as a table.
-  private func percentileTable(_ curves: [Curve]) -> [Line] {
+  private func table(of panel: DistributionPanel, in frame: ReportFrame) -> ReportTable {
+    form == .percentiles ? percentileTable(panel.curves, in: frame) : shareTable(panel.curves)
+  }
+
+  private func percentileTable(_ curves: [Curve], in frame: ReportFrame) -> ReportTable {
     let shown = Statistic.allCases.filter { $0.partsPerMillion != nil }
     var table = ReportTable()
     for statistic in shown { table.add(.number(statistic.rawValue, preferred: 9)) }
-    table.rows = curves.map { source, histogram in
-      [Span(source.name, source.pen.style)]
-        + frame.textsInCommonUnit(.duration, shown.map(histogram.value)).map { Span($0) }
+    table.rows = curves.map { curve in
+      let values = shown.flatMap {
+        curve.requests.quantiles(partsPerMillion: [$0.partsPerMillion ?? 0])
+      }
+      return [Span(curve.name, curve.pen.style)]
+        + frame.textsInCommonUnit(.duration, values).map { Span($0) }
     }
-    return table.lines(in: frame.width)
+    if curves.contains(where: { $0.requests.unanswered > 0 }) {
+      table.add(.number("no answer", gap: 2), curves.map(\.requests.unansweredText))
+    }
+    return table
   }
 
-  /// Returns the CDF or the histogram as a table with a row for each step of `axis`.
-  private func cdfOrHistogramTable(_ curves: [Curve], _ axis: LogAxis) -> [Line] {
+  /// Returns the cumulative shares or the histogram, with a row for each step of the axis.
+  private func shareTable(_ curves: [Curve]) -> ReportTable {
     let limits = axis.steps.sorted()
     var table = ReportTable("up to", labels: limits.dropFirst().map(Quantity.duration.shortText))
-    for (source, histogram) in curves {
+    for curve in curves {
+      let samples = curve.requests.answered.nonZero
       let shares = zip(limits, limits.dropFirst()).map { low, high in
-        let range = (kind == .cdf || low == axis.low ? 0 : low + 1)...high
-        let count = histogram.nonZero.reduce(0) { $0 + (range ~= $1.value ? $1.count : 0) }
-        return PlainNumber.share(partsPerMillion(count, of: histogram.count))
+        let range = (form == .cumulative || low == axis.low ? 0 : low + 1)...high
+        let count = samples.reduce(0) { $0 + (range ~= $1.value ? $1.count : 0) }
+        return PlainNumber.share(partsPerMillion(count, of: curve.requests.count))
       }
-      table.add(.number(source.name, preferred: 9, gap: 2), shares)
+      table.add(.number(curve.name, preferred: 9, gap: 2), shares)
     }
-    return table.lines(in: frame.width)
+    if curves.contains(where: { $0.requests.unanswered > 0 }) {
+      table.addRow(["no answer"] + curves.map(\.requests.unansweredText))
+    }
+    return table
   }
 }

@@ -44,15 +44,18 @@ struct HeatmapChart {
   }
 
   private func writeLatencyTable() -> [Line] {
-    let names = Set(outcomes.flatMap { $0.labelValues(.region, of: .writeLatency) }).sorted()
+    let names = Set(outcomes.flatMap { $0.labelValues(.region, ofRequests: .writeLatency) })
+      .sorted()
     guard !names.isEmpty else { return [] }
     var table = ReportTable("clients in", labels: names)
     for (index, outcome) in outcomes.enumerated() {
       let title = outcomes.scenarioHeading(index).first?.spans[0] ?? Span("p99")
-      let tails = names.map {
-        outcome.histogram(.writeLatency, filter: Labels(.region, $0)).value(of: .p99)
+      let tails = names.map { region in
+        let writes = outcome.distribution(of: .writeLatency, filter: Labels(.region, region))
+        let tail = writes.quantiles(partsPerMillion: [990_000])[0]
+        return tail == nil && writes.unanswered > 0 ? writes.failureLabel : shadedCellText(tail)
       }
-      table.add(.init(title: title.text, gap: 2, style: title.style), tails.map(shadedCellText))
+      table.add(.init(title: title.text, gap: 2, style: title.style), tails)
     }
     return frame.titleLines("Write latency by client region, whole run (p99, ms)")
       + table.lines(in: frame.options.width)

@@ -57,7 +57,7 @@ struct LeaderChart {
       let (first, last) = (axis.column(from), to >= axis.duration ? axis.columns : axis.column(to))
       for column in first..<max(first, last) { cells[column] = glyph }
     }
-    for (from, to) in run.partitions(of: member, by: outcome.faults, until: end) {
+    for (from, to) in run.partitions(of: member, in: outcome) {
       fillColumns(from, to, "╌")
     }
     for interval in run.leaders(of: cluster, until: end) where interval.leader == member {

@@ -5,82 +5,122 @@ import FedsimResults
 /// Latency over time on shared axes, above one-line strips for throughput, failures, faults and
 /// leaders.
 struct TimelineChart {
-  let metric: Metric
+  typealias CurveSource = ChartPanel.CurveSource
+  typealias Curve = (series: SeriesRecord, pen: CurvePen, name: String)
+  typealias Plot = (title: String, curves: [Curve])
+  /// A row below a plot: its left label, its lines for a given time axis, and its right label.
+  private typealias RowBelowPlot = (
+    left: String, cells: (TimeAxis) -> [String], right: String, style: Style
+  )
+
+  private let metric: Metric
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
-  /// The label by which the curves are split; nil for the default.
-  let label: LabelName?
-  let frame: ReportFrame
+  private let frame: ReportFrame
+  /// The clients of each panel, with the plots of their latency.
+  private(set) var panels: [(clients: ChartPanel, plots: [Plot])] = []
+  /// The axis of latencies, which several charts can share.
+  var axis: LogAxis = LogAxis(covering: [])
   /// Whether the strips include the throughput, or the capacity of a Kubernetes service.
   var showsRates: Bool = true
 
   private static let failureTitle: String = "% failed"
   private static let leaderTitle: String = "leader"
 
-  private typealias CurveSource = ChartPanel.CurveSource
-  private typealias Curve = (series: SeriesRecord, pen: CurvePen, label: String)
-  /// A row below the plot: its left label, its lines for a given time axis, and its right label.
-  private typealias RowBelowPlot = (
-    left: String, cells: (TimeAxis) -> [String], right: String, style: Style
-  )
+  /// Creates the chart with curves that are split by `label`. Fails if `metric` has no series.
+  init?(
+    of metric: Metric, _ outcomes: [Outcome], _ runs: [SeedResult], by label: LabelName?,
+    in frame: ReportFrame
+  ) {
+    (self.metric, self.outcomes, self.runs, self.frame) = (metric, outcomes, runs, frame)
+    var all = ChartPanel.panels(of: outcomes, metric, by: label)
+    if !all.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
+      all = [ChartPanel.curvePerScenario(outcomes, metric)]
+    }
+    panels = all.map(restrictedToWorstRegion).map { ($0, plots(of: $0, isBrief: all.count > 1)) }
+    panels.removeAll(where: \.plots.isEmpty)
+    guard !panels.isEmpty else { return nil }
+    axis = LogAxis(covering: latencies)
+  }
+
+  /// The values of all curves.
+  var latencies: [Int64] {
+    panels.flatMap(\.plots).flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
+  }
 
   func lines() -> [Line] {
-    var panels = ChartPanel.panels(of: outcomes, metric, by: label)
-    if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
-      panels = [ChartPanel.curvePerScenario(outcomes, metric)]
-    }
-    let sources =
-      panels.count == 1 ? panels[0].sources : ChartPanel.curvePerScenario(outcomes, metric).sources
-    let plots = panels.map(restrictedToSlowestRegion).flatMap {
-      self.plots(of: $0, isBrief: panels.count > 1)
-    }
+    let plots = panels.flatMap(\.plots)
     guard frame.draws else {
       return joined(plots.map { frame.titleLines($0.title + seedSuffix) + maximaTable($0.curves) })
     }
-    let lanes = rowsBelowPlot(sources)
+    let strips = panels.map { stripsOfClients($0.clients.sources) }
+    let events = stripsOfEvents
+    let lanes = strips.flatMap(\.self) + events
     let plot = TerminalPlot(
       frame, left: lanes.map(\.left),
-      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.right))
+      right: plots.flatMap(\.curves).map(endLabel) + lanes.map(\.right))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
-    let values = plots.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
-    let axis = LogAxis(covering: values)
-    let below =
+    func lines(of lanes: [RowBelowPlot]) -> [Line] {
       lanes.flatMap { lane in
         lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
-      } + plot.xAxisLines(time.ticks) + legend(of: lanes, on: time)
-    let height = frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
-    let above = plots.flatMap { title, curves in
-      let drawn = curves.map { series, pen, label in
-        TerminalPlot.Curve(
-          heights: curveHeights(series, time, axis, dotColumns: plot.dotColumns), pen: pen,
-          label: label)
       }
-      return frame.titleLines("\(title) (log scale\(seedSuffix))")
+    }
+    let ending = plot.xAxisLines(time.ticks) + legend(of: lanes, on: time)
+    let otherLines = lines(of: lanes).count + ending.count + plots.count
+    let height = frame.rowsPerPlot(plotCount: plots.count, otherLines: otherLines)
+    func lines(of shown: Plot) -> [Line] {
+      let drawn = shown.curves.map { curve in
+        TerminalPlot.Curve(
+          heights: curveHeights(curve.series, time, axis, dotColumns: plot.dotColumns),
+          pen: curve.pen, label: endLabel(of: curve))
+      }
+      return frame.titleLines("\(shown.title) (log scale\(seedSuffix))")
         + plot.lines(drawn, ticks: axis.ticks, rows: height)
     }
-    return above.isEmpty ? [] : above + below
+    let above = zip(panels, strips).flatMap { $0.plots.flatMap(lines) + lines(of: $1) }
+    return above + lines(of: events) + ending
   }
 
-  /// Restricts a panel of all clients to the slowest region, if regions differ. A median over all
-  /// of them would jump between their latencies.
-  private func restrictedToSlowestRegion(_ panel: ChartPanel) -> ChartPanel {
-    let facts = outcomes.map { ClientExperience(outcome: $0) }
+  private func endLabel(of curve: Curve) -> String {
+    frame.curveEndLabel(curve.name, pen: curve.pen, curveCount: 2)
+  }
+
+  /// Restricts a panel of all clients to the region with the most failures, or else to the slowest
+  /// if regions differ. A median over all of them would jump between their latencies.
+  private func restrictedToWorstRegion(_ panel: ChartPanel) -> ChartPanel {
     guard panel.sources.allSatisfy({ $0.filter == .none }),
-      let kind = RequestKind.allCases.first(where: { $0.metric == metric }),
-      facts.contains(where: { $0.baselineLatencyRange(of: kind).map(PlainNumber.differs) == true })
+      let region = regionWithMostFailures ?? slowestRegion
     else { return panel }
-    let slowest = facts.flatMap { $0.baselineLatencies(kind) }.max {
-      $0.latency.median < $1.latency.median
-    }
-    guard let region = slowest?.users.region else { return panel }
     let narrowed = panel.restricted(
       to: Labels(.region, region), titleSuffix: " from \(outcomes[0].withoutProvider(region))")
     return narrowed.sources.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
   }
 
+  /// The region in which the largest share of a scenario's requests gets no answer; nil if all are
+  /// answered, or if there is only one.
+  private var regionWithMostFailures: String? {
+    let shares = outcomes.flatMap { outcome -> [(region: String, share: Double)] in
+      let regions = outcome.labelValues(.region, ofRequests: metric)
+      return (regions.count > 1 ? regions : []).map { region in
+        (region, outcome.distribution(of: metric, filter: Labels(.region, region)).answeredShare)
+      }
+    }
+    return shares.filter { $0.share < 1 }.min { $0.share < $1.share }?.region
+  }
+
+  /// The region with the highest median before the faults; nil if the regions are alike.
+  private var slowestRegion: String? {
+    let facts = outcomes.map { ClientExperience(outcome: $0) }
+    guard let kind = RequestKind.allCases.first(where: { $0.metric == metric }),
+      facts.contains(where: { $0.baselineLatencyRange(of: kind).map(PlainNumber.differs) == true })
+    else { return nil }
+    let latencies = facts.flatMap { $0.baselineLatencies(kind) }
+    return latencies.max { $0.latency.median < $1.latency.median }?.users.region
+  }
+
   /// The charted seeds for the title, such as ", seed 3"; empty if there are no other runs.
-  private var seedSuffix: String {
+  var seedSuffix: String {
     let shown = Set(runs.map(\.seed)).sorted()
     return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
   }
@@ -93,13 +133,11 @@ struct TimelineChart {
 
   /// Returns one plot with both median and p99 if the panel has a single curve source. Otherwise
   /// returns a plot of the medians and, unless `isBrief`, one of the p99s.
-  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Curve])] {
+  private func plots(of panel: ChartPanel, isBrief: Bool) -> [Plot] {
     func curve(_ statistic: Statistic, _ source: CurveSource, _ name: String, _ pen: CurvePen)
       -> Curve?
     {
-      series(metric, statistic, of: source).map {
-        ($0, pen, frame.curveEndLabel(name, pen: pen, curveCount: 2))
-      }
+      series(metric, statistic, of: source).map { ($0, pen, name) }
     }
     let title = "\(metric.entry.title)\(panel.titleSuffix) over time"
     let statistics: [(String, Statistic)] = [("median", .p50), ("tail (p99)", .p99)]
@@ -137,18 +175,42 @@ struct TimelineChart {
 
   // MARK: Lanes
 
-  /// Returns the rows below the plot for throughput, failures, faults and leaders.
-  private func rowsBelowPlot(_ sources: [CurveSource]) -> [RowBelowPlot] {
-    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
+  /// Returns the share of the requests of `source` that fail or are down; nil if it is always zero.
+  func failures(of source: CurveSource) -> SeriesRecord? {
+    guard var series = series(showsEndUsers(source) ? .callOKRatio : .okRatio, .value, of: source)
+    else { return nil }
+    series.values = series.values.map { $0.map { 1_000_000 - $0 } }
+    return series.highest > 0 ? series : nil
+  }
+
+  /// Returns the rows for the throughput and the failures of the clients of `sources`.
+  private func stripsOfClients(_ sources: [CurveSource]) -> [RowBelowPlot] {
     let failures = sources.compactMap { source -> RowBelowPlot? in
-      guard var series = series(showsEndUsers(source) ? .callOKRatio : .okRatio, .value, of: source)
-      else { return nil }
-      series.values = series.values.map { $0.map { 1_000_000 - $0 } }
-      guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
-      return (
-        Self.failureTitle, { sparkline(series, fullScale: 1_000_000, $0) }, source.name,
-        source.pen.style
-      )
+      self.failures(of: source).map { series in
+        let cells = { sparkline(series, fullScale: 1_000_000, $0) }
+        return (Self.failureTitle, cells, source.name, source.pen.style)
+      }
+    }
+    let rates = sources.compactMap { source -> RowBelowPlot? in
+      throughput(of: source).map { series in
+        let style = sources.count > 1 ? source.pen.style : .plain
+        return ("ok/s", { sparkline(series, fullScale: fullScaleRate, $0) }, source.name, style)
+      }
+    }
+    return (showsRates ? rates : []) + failures
+  }
+
+  private func throughput(of source: CurveSource) -> SeriesRecord? {
+    showsEndUsers(source) ? nil : series(.okRate, .value, of: source)
+  }
+
+  /// The rows for a service's capacity, the faults and the leaders, which concern all clients.
+  private var stripsOfEvents: [RowBelowPlot] {
+    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
+    let capacities = scenarios.filter(showsEndUsers).compactMap { source -> RowBelowPlot? in
+      runs[source.scenario].lowestCapacity.map { series in
+        ("capacity", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, .plain)
+      }
     }
     let isShared = outcomes.haveSameTimeline
     let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> RowBelowPlot in
@@ -156,18 +218,7 @@ struct TimelineChart {
       let name = isShared ? "" : source.name
       return ("faults", { FaultLanes(axis: $0, run: run).lanes() }, name, .plain)
     }
-    let rates = scenarios.compactMap { source -> RowBelowPlot? in
-      if showsEndUsers(source) {
-        return runs[source.scenario].lowestCapacity.map { series in
-          ("capacity", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, .plain)
-        }
-      }
-      return series(.okRate, .value, of: source).map { series in
-        let style = outcomes.count > 1 ? source.pen.style : .plain
-        return ("ok/s", { sparkline(series, fullScale: fullScaleRate, $0) }, source.name, style)
-      }
-    }
-    return (showsRates ? rates : []) + failures + faults + scenarios.flatMap(leaderLanes)
+    return (showsRates ? capacities : []) + faults + scenarios.flatMap(leaderLanes)
   }
 
   /// Returns whether the curve of `source` is that of calls to services in Kubernetes clusters.
@@ -177,8 +228,8 @@ struct TimelineChart {
 
   /// The throughput at which a sparkline bar has full height, in thousandths per second.
   private var fullScaleRate: Int64 {
-    let rates = runs.flatMap(\.series).filter { $0.metric == .okRate }.flatMap(\.values)
-    return LogAxis(covering: [1_000] + rates.compactMap(\.self)).high
+    let rates = panels.flatMap(\.clients.sources).compactMap(throughput)
+    return LogAxis(covering: [1_000] + rates.map(\.highest)).high
   }
 
   /// Returns a line with a bar for each column of `axis`. The value `fullScale` fills a cell.
@@ -224,7 +275,7 @@ struct TimelineChart {
     let full = isForUsers ? "all replicas running (capacity)" : "\(rate) answered (ok/s)"
     let titles = lanes.map(\.left)
     var items: [String] = []
-    if showsRates {
+    if titles.contains("ok/s") || titles.contains("capacity") {
       items.append("A full bar is \(full) or 100% failed or down.")
     } else if titles.contains(Self.failureTitle) {
       items.append("A full bar is 100% failed or down.")
@@ -245,7 +296,7 @@ struct TimelineChart {
       "maximum from", labels: (0..<10).map { PlainNumber.duration(duration / 10 * $0) })
     for (curve, values) in zip(curves, maxima) {
       let texts = values.map { $0.map(scale.text) ?? "-" }
-      table.add(.init(title: curve.label, preferred: 9, gap: 2, style: curve.pen.style), texts)
+      table.add(.init(title: curve.name, preferred: 9, gap: 2, style: curve.pen.style), texts)
     }
     return table.lines(in: frame.width)
   }

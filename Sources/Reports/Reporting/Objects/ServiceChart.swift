@@ -55,9 +55,11 @@ struct ServiceChart {
   /// The complete chart for a terminal.
   var blocks: [ReportBlock] {
     let title = frame.wrapped("Endpoints that each cluster has discovered", .title)
-    let panels = services.flatMap { self.panels(of: $0) }
-    return [.group([.lines(title)] + chart.blocks(of: panels) + ReportBlock.paragraphs(notes))]
+    return [.group([.lines(title)] + allStrips + ReportBlock.paragraphs(notes))]
   }
+
+  /// The strips of all services.
+  var allStrips: [ReportBlock] { chart.blocks(of: services.flatMap { panels(of: $0) }) }
 
   /// The legend, and what the strips cannot show.
   private var notes: [String] {

@@ -46,7 +46,7 @@ struct StripChart {
   /// Returns the chart. Markdown, and a terminal that draws no charts, get tables or sentences.
   func blocks(of panels: [Panel]) -> [ReportBlock] {
     guard !panels.isEmpty else { return [] }
-    if frame.format == .html { return panels.map { .lanes(lanes(of: $0)) } }
+    if frame.isGraphical { return panels.map { .lanes(lanes(of: $0)) } }
     if frame.format == .terminal, !frame.draws, subject == .services {
       return panels.flatMap(sentences)
     }

@@ -25,7 +25,7 @@ struct MemberHistory {
   private var leaders: [String: [LeaderInterval]] = [:]
   /// The crashes and restarts of each member, in order of time.
   private var lifecycle: [Member: [TimelineEvent]] = [:]
-  /// The periods during which each member is cut off, by its name.
+  /// The periods during which each member is cut off from its cluster, by its name.
   private var partitions: [String: [(start: Int64, end: Int64)]] = [:]
 
   init(_ outcome: Outcome, _ run: SeedResult) {
@@ -43,8 +43,7 @@ struct MemberHistory {
       leaders[cluster.name] = run.leaders(of: cluster.name, until: outcome.duration)
     }
     for member in members {
-      partitions[member.name] = run.partitions(
-        of: member.name, by: outcome.faults, until: outcome.duration)
+      partitions[member.name] = run.partitions(of: member.name, in: outcome)
     }
     for event in run.timeline where event.kind == .crash || event.kind == .restart {
       lifecycle[Member(cluster: event.cluster, name: event.subject), default: []].append(event)
@@ -91,11 +90,20 @@ struct MemberHistory {
     let states = [link.ends.0, link.ends.1].map {
       sites[$0].members.map { state(of: $0, at: time) }
     }
-    if states.contains(where: { !$0.isEmpty && $0.allSatisfy { $0 == .down || $0 == .cutOff } }) {
-      return .cut
-    }
+    let isDown = states.contains { !$0.isEmpty && $0.allSatisfy { $0 == .down } }
+    let sides = [link.ends.0, link.ends.1].map { isolatingFaults(of: sites[$0], at: time) }
+    if isDown || sides[0] != sides[1] { return .cut }
     if outcome.clusters.count > 1 || states.contains(where: \.isEmpty) { return .busy }
     return states.joined().contains(.leader) ? .busy : .idle
+  }
+
+  /// Returns the indexes of the partitions at `time` that have all running members of `site` on
+  /// their smaller side.
+  func isolatingFaults(of site: Site, at time: Int64) -> [Int] {
+    let running = site.members.filter { state(of: $0, at: time) != .down }.map(\.name)
+    return activeFaults(at: time).filter(outcome.faults.indices.contains).filter { fault in
+      !running.isEmpty && running.allSatisfy(outcome.faults[fault].isolatedMembers.contains)
+    }
   }
 
   /// The faults and operator steps with their start and end in nanoseconds, in order of time.

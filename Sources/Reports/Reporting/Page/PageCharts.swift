@@ -4,39 +4,9 @@ import FedsimResults
 import FedsimScorecards
 import FedsimStatistics
 
-/// The HTML charts of latency and downtime.
+/// The HTML charts of the parts of a latency or a downtime.
 struct PageCharts {
   let outcomes: [Outcome]
-
-  /// The latency by percentile of the first kind of request that has samples.
-  var percentiles: [ReportBlock] {
-    let calls: [Metric] = [.apiWrite].filter { metric in outcomes.allSatisfy { $0.hasData(metric) }
-    }
-    let metric = (calls + RequestKind.allCases.map(\.metric)).first { metric in
-      outcomes.contains { $0.histogram(metric).max > 0 }
-    }
-    guard let metric else { return [] }
-    let filter = metric == .apiWrite ? Scorecard.apiWrites : .none
-    let histograms = outcomes.map { $0.histogram(metric, filter: filter) }
-    let ranks = PercentileAxis(for: histograms)
-    let values = histograms.map {
-      $0.count > 0 ? $0.quantiles(partsPerMillion: ranks.percentileRanks(count: 201)) : []
-    }
-    let axis = ValueAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
-    let curves = zip(outcomes.pageNames, values).map { name, values in
-      LineChart.Curve(
-        name: name,
-        points: values.enumerated().map { .init(x: Double($0) / 200, y: axis.position($1)) },
-        endLabel: values.last.map { PlainNumber.duration($0) } ?? "")
-    }
-    let chart = LineChart(
-      title: "\(metric.entry.title.capitalizedFirst), all regions and the whole run"
-        + axis.titleSuffix,
-      xTicks: Array(ranks.ticks.dropFirst()), yTicks: axis.ticks(height: 240), curves: curves,
-      height: 240,
-      xTitle: "Share of successful requests that are faster (log scale)")
-    return [.lineChart(chart)]
-  }
 
   /// The mean latency of each kind of request by component.
   var breakdowns: [ReportBlock] {

@@ -90,7 +90,10 @@ struct ReplayCaptions {
     let states = site.members.map { history.state(of: $0, at: time) }
     if states.allSatisfy({ $0 == .down }) { return "down" }
     if states.allSatisfy({ $0 == .down || $0 == .cutOff }) { return "cut off" }
-    if states.contains(.leader) { return hasOneCluster ? "leader" : "has a leader" }
+    if states.contains(.leader) {
+      let isIsolated = !history.isolatingFaults(of: site, at: time).isEmpty
+      return hasOneCluster ? "leader" : isIsolated ? "works alone" : "has a leader"
+    }
     let hasLeader = site.members.allSatisfy { history.leader(of: $0.cluster, at: time) != nil }
     return hasLeader ? "follower\(states.count > 1 ? "s" : "")" : "no leader"
   }

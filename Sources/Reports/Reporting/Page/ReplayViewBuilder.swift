@@ -119,12 +119,20 @@ struct ReplayViewBuilder {
   /// Whether the charts show the calls of users, and not the API servers' requests to etcd.
   private var showsEndUsers: Bool { outcome.hasData(.readyCapacity) }
 
-  /// The share of the users' calls that failed; nil if none did.
-  private var failedCalls: SeriesRecord? {
-    var ratio = run.series.first { $0.metric == .callOKRatio && $0.labels == .none }
+  /// The share of the users' calls, or else of all requests, that failed; nil if none did.
+  private var failures: SeriesRecord? {
+    let metric: Metric = showsEndUsers ? .callOKRatio : .okRatio
+    var ratio = run.series.first { $0.metric == metric && $0.labels == .none }
     let values = ratio?.values ?? []
     ratio?.values = values.map { $0.map { 1_000_000 - $0 } }
     return ratio
+  }
+
+  /// These `failures`, or zeros beside a run that has some.
+  private var failuresOrZeros: [SeriesRecord] {
+    var zeros = run.fullShare()
+    zeros?.values = run.fullShare()?.values.map { _ in 0 } ?? []
+    return [failures ?? zeros].compactMap(\.self)
   }
 
   /// The latency series, over all clients, of the first kind of request that has any.
@@ -193,9 +201,13 @@ struct ReplayViewBuilder {
           height: height, bands: faults + (end > 0 ? [warmUp] : [])))
     }
     let latency = latencies.first?.metric.entry.title.capitalizedFirst ?? "Latency"
-    appendChart(latency, .duration, isLogarithmic: true, height: 160, series: \.latencies)
+    let noun = showsEndUsers ? "calls" : "requests"
+    let hasFailures = runs.contains { $0.failures != nil }
+    appendChart(
+      latency + (hasFailures ? " of answered \(noun)" : ""), .duration, isLogarithmic: true,
+      height: 160, series: \.latencies)
+    appendChart("Failed \(noun)", Quantity(.ratio), series: \.failuresOrZeros)
     appendChart("Successful requests per second", .rate) { [$0.throughput].compactMap(\.self) }
-    appendChart("Failed calls", Quantity(.ratio)) { [$0.failedCalls].compactMap(\.self) }
     appendChart("Lowest ready capacity", Quantity(.ratio)) {
       [$0.run.lowestCapacity].compactMap(\.self)
     }
@@ -214,6 +226,9 @@ struct ReplayViewBuilder {
     var readouts = latencies.map { series in
       let name = Self.statisticName(series).replacing("median", with: "Median")
       return ("\(name) latency", series.values.map { $0.map(PlainNumber.duration) ?? "no data" })
+    }
+    if let shares = failures?.values {
+      readouts.append(("Failed", shares.map { $0.map(PlainNumber.share) ?? "no data" }))
     }
     if let rates = throughput?.values {
       readouts.append(

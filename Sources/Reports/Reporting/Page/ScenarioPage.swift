@@ -1,38 +1,46 @@
 import FedsimDocuments
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 
 /// The parts of a scenario report that only its HTML page shows.
 struct ScenarioPage {
-  private let report: ScenarioReport
-  private let summary: ReportSummary
-  private let options: ReportOptions
-  private let frame: ReportFrame
+  private let charts: ChosenCharts
 
-  init(
-    _ report: ScenarioReport, _ summary: ReportSummary, _ options: ReportOptions,
-    _ frame: ReportFrame
-  ) {
-    (self.report, self.summary, self.options, self.frame) = (report, summary, options, frame)
-  }
+  init(_ charts: ChosenCharts) { self.charts = charts }
 
+  private var report: ScenarioReport { charts.report }
+  private var summary: ReportSummary { charts.summary }
+  private var options: ReportOptions { charts.options }
+  private var frame: ReportFrame { charts.frame }
   private var outcomes: [Outcome] { report.shown }
   private var judgements: [Judgement] { report.judgements }
-  private var storyChart: StoryChart? { StoryChart(summary) }
 
   // MARK: Cover
 
+  /// The title and the alerts, which are all that a picture has of a cover.
+  var heading: PageCover {
+    let names = outcomes.shortNames.joined(separator: " vs. ")
+    return PageCover(
+      title: report.isComparison ? names : outcomes[0].pageTitle,
+      subtitle: outcomes.common(\.question) ?? "", alerts: summary.verdict(isBrief: true).alerts,
+      summary: [])
+  }
+
+  /// The verdict, the named objects, the latency chart and the tables.
   var cover: PageCover {
     let screen = FirstScreen(report, summary, frame)
     var text = screen.verdict
     text.alerts.removeAll { $0 == summary.interruption }
+    let objects = screen.objects.blocks() + screen.requests.blocks() + screen.services.excerpt
+    let notes = (summary.warnings + summary.assumptions).map(ReportBlock.smallPrint)
     var cover = PageCover(
       title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
       alerts: [summary.interruption].compactMap(\.self),
       summary: [text.lead], isLeadEmphasized: true,
-      pictures: text.details + screen.objectFigures
-        + (screen.story?.pageCharts ?? PageCharts(outcomes: outcomes).percentiles) + screen.figures,
+      pictures: text.details + objects + charts.latencyGraphics(for: screen) + screen.tables
+        + notes,
       footer: outcomes.pageFooter)
     if judgements.violationCount > 0 {
       let count = counted(judgements.violationCount, "invariant violation")
@@ -43,9 +51,9 @@ struct ScenarioPage {
       cover.verdict = (text, !judgements.haveError)
     }
     guard report.isComparison else { return cover }
-    (cover.title, cover.subtitle) = (comparisonTitle, "")
+    (cover.title, cover.subtitle) = (comparisonTitle, outcomes.common(\.question) ?? "")
     cover.legend = zip(outcomes.shortNames, outcomes).map { name, outcome in
-      BadgedName(name, detail: outcome.pageTitle == name ? "" : outcome.pageTitle)
+      BadgedName(name, detail: outcome.pageTitle == name ? outcome.summary : outcome.pageTitle)
     }
     return cover
   }
@@ -59,42 +67,39 @@ struct ScenarioPage {
 
   // MARK: Sections
 
-  /// The parts of each poor figure.
-  var story: [ReportSection] {
-    [
-      ReportSection(
-        "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: summary.causes))
-    ]
+  /// The sections that follow the cover.
+  var openSections: [ReportSection] {
+    [ReportSection("", violations), ReportSection("Replay", replays)]
   }
 
-  /// The sections between the story and the expectations.
-  var chartSections: [ReportSection] {
-    let charts = PageCharts(outcomes: outcomes)
-    // Without a story, this chart is on the cover.
-    let percentiles = ReportSection(
-      "Latency by percentile", in: [.html], storyChart == nil ? [] : charts.percentiles)
-    var sections = [
-      ReportSection("Timeline", in: [.html], replays),
-      ReportSection("Where the time goes", in: [.html], charts.breakdowns),
-      ReportSection(
-        "Failover stages", in: [.html], FailoverTable(outcomes: outcomes, frame: frame).table.blocks
-      ),
-      ReportSection("The published result", in: [.html], report.isComparison ? [] : publishedClaim),
+  /// The sections that a reader opens. The checks are open if one of them has failed.
+  var foldedSections: [ReportSection] {
+    let checks = ExpectationTable(outcomes: outcomes, judgements: judgements, frame: frame)
+    let files = report.isComparison ? "files" : "file"
+    let sections: [(String, [ReportBlock])] = [
+      ("Causes", causes), ("Where the time goes", PageCharts(outcomes: outcomes).breakdowns),
+      ("Scorecard", charts.tables(of: .answer)),
+      ("Latency by percentile", charts.metricCharts.graphics(.percentiles)),
+      ("Service discovery", ServiceChart(summary, frame).pageBlocks),
+      ("Failover stages", FailoverTable(outcomes: outcomes, frame: frame).table.blocks),
+      ("The published result", report.isComparison ? [] : publishedClaim),
+      ("All metrics", charts.tables(of: .table)),
+      ("Round trips between regions", roundTripTables()),
+      ("Traffic between regions", trafficBlocks()), ("Setup and sources", setupBlocks()),
+      ("Scenario \(files)", scenarioSourceBlocks()),
     ]
-    sections.insert(percentiles, at: report.isComparison ? 0 : 2)
-    return sections
+    let title = "Checks in the scenario \(files)"
+    return [ReportSection(title, isCollapsed: !judgements.haveError, checks.blocks)]
+      + sections.map { title, blocks in ReportSection(title, isCollapsed: true, blocks) }
   }
 
-  /// The collapsed sections at the end of the page.
-  var appendix: [ReportSection] {
-    let sections: [(String, () -> [ReportBlock])] = [
-      ("Round trips between regions", roundTripTables), ("Traffic between regions", trafficBlocks),
-      ("Setup and sources", setupBlocks),
-      (report.isComparison ? "Scenario files" : "Scenario file", scenarioSourceBlocks),
-    ]
-    return sections.map { title, blocks in
-      ReportSection(title, in: [.html], isCollapsed: true, blocks())
-    }
+  /// The worst harm over time, the parts of each poor figure, and the command that traces it.
+  private var causes: [ReportBlock] {
+    let screen = FirstScreen(report, summary, frame)
+    let parts = screen.waits(hasTitle: true) + ReportBlock.paragraphs([screen.stages, screen.call])
+    return (screen.story?.pageCharts ?? []) + parts + screen.write
+      + PageCharts(outcomes: outcomes).waterfalls(of: summary.causes)
+      + (TraceHint(summary, options)?.blocks ?? [])
   }
 
   /// The short form of a single scenario's report, without charts, for a page of several.
@@ -108,7 +113,7 @@ struct ScenarioPage {
   }
 
   /// A table of the invariant violations; empty if there are none.
-  var violations: [ReportBlock] {
+  private var violations: [ReportBlock] {
     var table = ReportTable("Invariant")
     table.caption = "Invariant violations (at most 10 per scenario)"
     for title in ["Run", "Time", "Details"] { table.add(.text(title)) }

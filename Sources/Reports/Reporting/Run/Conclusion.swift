@@ -126,6 +126,12 @@ struct Conclusion {
 
   var blocks: [ReportBlock] { [.emphasized(lead)] + details }
 
+  /// The alerts and the first finding, with the conditions on which that finding rests.
+  var opening: [ReportBlock] {
+    let kept = findings.prefix(1) + findings.dropFirst().filter(\.isCondition)
+    return Conclusion(alerts: alerts, findings: Array(kept)).blocks
+  }
+
   /// Returns the blocks for a first screen. The verdict of a comparison is one argument, so it is
   /// one paragraph with its conclusion in bold, unless it is too long to read that way. A list of
   /// `waits` takes the place of the first finding's cause.

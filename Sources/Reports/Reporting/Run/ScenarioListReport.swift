@@ -31,26 +31,31 @@ package struct ScenarioListReport: Exportable {
         cover: { cover }, sections: [ReportSection("", [.lines(claims.lines())]), ending])
     }
     let reports = zip(outcomes, judgements).map { ScenarioReport([$0], [$1], exitCode: .done) }
+    func charts(of report: ScenarioReport) -> ChosenCharts {
+      let summary = ReportSummary(report.outcomes, report.judgements)
+      return ChosenCharts(report: report, summary: summary, options: options, frame: frame)
+    }
+    let pictures = ReportSection(
+      in: [.svg], reports.flatMap { [.emphasized($0.outcomes[0].name)] + charts(of: $0).blocks })
     // The reports scroll past together, so none is shortened to fit the terminal.
-    var options = options
-    if options.charts == nil { options.display.height = nil }
+    var unlimited = options
+    if options.charts == nil { unlimited.display.height = nil }
     let whole = reports.map { report in
       let name = frame.format == .terminal ? terminalSafe(report.outcomes[0].name) + "\n" : ""
       return ReportSection(
         in: [.terminal, .markdown],
-        [.rendered(name + report.rendered(as: frame.format, options))])
+        [.rendered(name + report.rendered(as: frame.format, unlimited))])
     }
     let brief = reports.map { report in
       let outcome = report.outcomes[0]
       return ReportSection(
         outcome.title.isEmpty ? outcome.name : "\(outcome.title) (\(outcome.name))", in: [.html],
         isCollapsed: true,
-        ScenarioPage(report, ReportSummary(report.outcomes, report.judgements), options, frame)
-          .condensed)
+        ScenarioPage(charts(of: report)).condensed)
     }
     let overview = ReportSection(
       in: [.terminal, .html], [.table(table), .only(.terminal, [.paragraph(verdict)])])
-    return Report(cover: { cover }, sections: whole + [overview] + brief + [ending])
+    return Report(cover: { cover }, sections: whole + [overview] + brief + [pictures, ending])
   }
 
   private var cover: PageCover {

@@ -68,52 +68,54 @@ package struct ScenarioReport: Exportable {
   package func report(_ options: ReportOptions, in frame: ReportFrame) -> Report {
     let summary = ReportSummary(
       outcomes, judgements, price: options.pricePerGigabyte, prices: options.prices)
-    let page = ScenarioPage(self, summary, options, frame)
-    let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let notes = ReportBlock.paragraphs(
-      frame.format == .terminal ? [] : summary.warnings + summary.assumptions)
+    let charts = ChosenCharts(report: self, summary: summary, options: options, frame: frame)
+    let page = ScenarioPage(charts)
     let advice = ReportSection("What would help", advice?.blocks(frame) ?? [])
-    var sections = [
-      ReportSection(in: [.terminal], terminalBlocks(summary, options, frame)),
-      ReportSection(
-        in: [.markdown], markdownOpening(FirstScreen(self, summary, frame))),
-      ReportSection(in: [.html], page.violations),
-      ReportSection("Scorecard", in: [.markdown, .html], summary.layout.blocks(in: frame) + notes),
-    ]
-    let discovery = ReportSection(
-      "Service discovery", in: [.html], ServiceChart(summary, frame).pageBlocks)
-    sections += page.story + [advice, discovery] + page.chartSections
-    sections += [
-      ReportSection(in: [.markdown], markdownSetup + metricTables(options, frame)),
-      ReportSection(
-        "Checks in the scenario \(isComparison ? "files" : "file")", in: [.markdown, .html],
-        isCollapsed: !judgements.haveError, checks.blocks),
-      ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(options, frame)),
-    ]
-    return Report(
-      cover: { page.cover },
-      sections: sections + page.appendix + (TraceHint(summary, options)?.sections ?? []))
+    let sections =
+      switch frame.format {
+      case .terminal: [ReportSection("", terminalBlocks(charts)), advice]
+      case .markdown:
+        [ReportSection("", markdownBlocks(charts)), advice]
+          + [ReportSection("", TraceHint(summary, options)?.blocks ?? [])]
+      case .html: page.openSections + [advice] + page.foldedSections
+      case .svg: [ReportSection(in: [.svg], charts.blocks)]
+      }
+    return Report(cover: { frame.format == .svg ? page.heading : page.cover }, sections: sections)
   }
 
-  /// Returns the first screen, or the charts that the options select followed by the verdict.
-  private func terminalBlocks(
-    _ summary: ReportSummary, _ options: ReportOptions, _ frame: ReportFrame
-  ) -> [ReportBlock] {
-    // Asking for labels or metrics replaces the first screen with the table of all metrics.
-    let isDetailed = options.by != nil || options.metrics != nil && isComparison
-    guard let kinds = options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-      return ScreenLayout(
-        FirstScreen(self, summary, frame), ending: ending(summary, options, frame)
-      ).blocks
+  /// Returns the first screen, or the chosen charts followed by what a reader must not miss.
+  private func terminalBlocks(_ charts: ChosenCharts) -> [ReportBlock] {
+    let (summary, options, frame) = (charts.summary, charts.options, charts.frame)
+    guard let kinds = charts.kinds else {
+      let screen = FirstScreen(self, summary, frame)
+      return ScreenLayout(screen, ending: ending(summary, options, frame)).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    var text = summary.verdict()
-    if kinds.contains(.why) { text.causes = [] }
-    return kinds.flatMap { blocks(for: $0, summary, options, frame) } + [
-      .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)),
-      .lines(judgements.flatMap { $0.violationLines(frame) }), .group(checks.blocks),
-      .group(text.blocks + ending(summary, options, frame)),
+    let violations = ReportBlock.lines(judgements.flatMap { $0.violationLines(frame) })
+    guard kinds.isEmpty || kinds.contains(.answer) else {
+      let warnings = ReportBlock.group(ReportBlock.paragraphs(summary.warnings))
+      let verdict = summary.verdict(isBrief: true).opening + [.lines(effectiveExitCode.lines)]
+      return charts.blocks + [warnings, violations, .lines(checks.failureLines), .group(verdict)]
+    }
+    var verdict = summary.verdict()
+    if kinds.contains(.why) { verdict.causes = [] }
+    return charts.blocks + [
+      .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)), violations,
+      .group(checks.blocks), .group(verdict.blocks + ending(summary, options, frame)),
     ]
+  }
+
+  /// Returns the question, the charts, the tables and the verdict, as a pull request has room for.
+  private func markdownBlocks(_ charts: ChosenCharts) -> [ReportBlock] {
+    let (summary, frame) = (charts.summary, charts.frame)
+    let screen = FirstScreen(self, summary, frame)
+    let title = isComparison ? shown.shortNames.joined(separator: " vs. ") : shown[0].titleOrName
+    let question = ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true)
+    // The tables of a screen have no rows for the expectations of a comparison.
+    let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
+    let tables = screen.requests.blocks() + screen.tables + (isComparison ? checks.blocks : [])
+    return [.rendered("## \(markdownEscaped(title))\n")] + question + charts.blocks + tables
+      + ReportBlock.paragraphs(summary.warnings + summary.assumptions) + screen.verdict.blocks
   }
 
   /// Returns the last lines on a terminal: the command that traces an outage, and the exit code.
@@ -122,64 +124,6 @@ package struct ScenarioReport: Exportable {
   {
     [TraceHint(summary, options)?.block(in: frame), .lines(effectiveExitCode.lines)]
       .compactMap(\.self)
-  }
-
-  /// Returns the tables or the chart that `--chart` selects with `kind`.
-  private func blocks(
-    for kind: ChartKind, _ summary: ReportSummary, _ options: ReportOptions, _ frame: ReportFrame
-  )
-    -> [ReportBlock]
-  {
-    func forEachScenario(_ lines: (Outcome) -> [Line]) -> [ReportBlock] {
-      [.lines(joined(shown.indices.map { shown.scenarioHeading($0) + lines(shown[$0]) }))]
-    }
-    let charts = TerminalCharts(
-      outcomes: shown, judgements: judgements, options: options, frame: frame)
-    return switch kind {
-    case .latency: [.lines(LatencyOverview(summary: summary, charts: charts).lines())]
-    case .answer:
-      summary.layout.blocks(in: frame) + [
-        .group(TableByRegion(summary, width: frame.width).blocks(in: frame, rowLimit: nil))
-      ]
-    case .table where isComparison:
-      [.lines(ComparisonTable(shown, judgements, options, frame).lines())]
-    case .table, .summary:
-      forEachScenario { SummaryTable(outcome: $0, options: options, frame: frame).lines() }
-    case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }
-    case .objects where !summary.objects.isEmpty:
-      ObjectChart(summary.objects, frame).blocks() + RequestTable(summary.objects).blocks()
-    case .services where ServiceChart.hasData(summary): ServiceChart(summary, frame).blocks
-    case .why: [.lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())]
-    default: [.lines(charts.lines(kind))]
-    }
-  }
-
-  /// Returns the tables of all metrics for Markdown or HTML.
-  private func metricTables(_ options: ReportOptions, _ frame: ReportFrame) -> [ReportBlock] {
-    guard isComparison else {
-      let table = SummaryTable(outcome: shown[0], options: options, frame: frame)
-      return (frame.format == .markdown ? [table.mainMeasures] : table.tables).map { .table($0) }
-    }
-    let table = ComparisonTable(shown, judgements, options, frame)
-    if frame.format == .html, table.comparison.rows.isEmpty { return [] }
-    return [.table(table.table), .only(.html, [.list(table.legend)])]
-  }
-
-  private func markdownOpening(_ screen: FirstScreen) -> [ReportBlock] {
-    let title = isComparison ? shown.shortNames.joined(separator: " vs. ") : shown[0].titleOrName
-    return [.rendered("## \(markdownEscaped(title))\n")]
-      + ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true)
-      + screen.objectFigures + screen.figures + screen.verdict.blocks + [.rendered("### Details\n")]
-  }
-
-  /// What was simulated.
-  private var markdownSetup: [ReportBlock] {
-    guard isComparison else {
-      let (outcome, summary) = (shown[0], markdownEscaped(shown[0].summary))
-      return [.rendered("\(summary); \(outcome.seedsText), digest `\(outcome.digestText)`\n")]
-    }
-    return [.list(shown.descriptions), .paragraph("seeds \(seedText(shown.pairedSeeds)) paired")]
-
   }
 }
 

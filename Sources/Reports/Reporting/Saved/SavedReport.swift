@@ -11,6 +11,9 @@ package struct SavedReport: Reportable {
   /// The exit code of the command that wrote the document.
   package let exitCode: ExitCode
 
+  /// Whether the document has the figures of a chart, as that of a sweep does.
+  package var hasChart: Bool { content is SweepData }
+
   /// Fails for any other kind of document, and for one that is incomplete.
   package init?(_ bytes: [UInt8]) {
     guard let document = try? JSONParser.parseStrictly(bytes) else { return nil }

@@ -54,18 +54,14 @@ package struct FirstScreen {
     checks.rows(namedAsIn: summary.table.cards[0])
   }
 
-  /// The strips and requests of named objects, and stale discovery, for a web page or Markdown.
-  var objectFigures: [ReportBlock] { objects.blocks() + requests.blocks() + services.excerpt }
-
-  /// The diagram and the tables for a web page or Markdown.
-  var figures: [ReportBlock] {
-    waits(hasTitle: true) + ReportBlock.paragraphs([stages, call]) + write + table.blocks(in: frame)
-      + list.blocks(of: Array(list.items.indices), in: frame)
+  /// The table by region, the list of other harms and the expectations, for a web page or Markdown.
+  var tables: [ReportBlock] {
+    table.blocks(in: frame) + list.blocks(of: Array(list.items.indices), in: frame)
       + ExpectationTable.blocks(of: expectations)
   }
 
   /// The first latency in which designs differ, or one that a fault raises and no story shows.
-  var latency: LatencyStrips? {
+  var latency: (row: ScoreRow, panel: DistributionPanel)? {
     guard report.isComparison || !isAboutSlowdown else { return nil }
     let all = summary.headline.table
     let slowed = all.harms.filter {
@@ -78,7 +74,9 @@ package struct FirstScreen {
       return !report.isComparison
         || bounds.contains { low in bounds.contains { row.isClearlyWorse($0, than: low) } }
     }
-    return row.map { LatencyStrips(of: $0, designs: designs, parts: parts) }
+    guard let row else { return nil }
+    let columns = ScreenColumn.columns(for: row, designs: designs, parts: parts)
+    return DistributionPanel(of: row, in: columns).map { (row, $0) }
   }
 
   /// The diagram of the slowest write that distance explains.

@@ -54,8 +54,15 @@ struct ScreenColumn {
     return worst.map { all[$0] }
   }
 
+  /// Returns the `parts` if each has its own share of the latency in `row`, or else the `designs`.
+  static func columns(for row: ScoreRow, designs: [ScreenColumn], parts: [ScreenColumn])
+    -> [ScreenColumn]
+  {
+    parts.first?.divides(designs[0].card[row]?.metric) == true ? parts : designs
+  }
+
   /// Returns whether the column has its own share of `metric`.
-  func divides(_ metric: Metric?) -> Bool {
+  private func divides(_ metric: Metric?) -> Bool {
     guard let label else { return true }
     return metric?.entry.labels.contains(label) == true
       && (label != .load || metric?.entry.prerequisites.contains(.calls) == true)

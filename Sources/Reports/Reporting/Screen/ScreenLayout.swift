@@ -8,7 +8,7 @@ import FedsimSimKernel
 struct ScreenLayout {
   /// Something that a screen can have. A part without an index can occur several times, and then
   /// stands for the first ones of its kind.
-  private enum Part: Equatable {
+  enum Part: Equatable {
     case question, object, request, latency, call, write, story, discovery, faults, stages
     case expectation, note, waits, traceHint
     /// The rows of the table by region beyond each design's best and worst, and a later block.
@@ -32,7 +32,7 @@ struct ScreenLayout {
 
   private let screen: FirstScreen
   // The content is computed once, because the layout is tried with many sets of parts.
-  private let latency: LatencyStrips?
+  private let latency: (row: ScoreRow, panel: DistributionPanel)?
   private let strips: [Line]
   /// The chart of the story with none, one and both of its panels.
   private let charts: [[Line]]
@@ -58,7 +58,8 @@ struct ScreenLayout {
     let (summary, frame) = (screen.summary, screen.frame)
     self.screen = screen
     latency = screen.latency
-    strips = latency?.lines(in: frame, isCompact: screen.report.isComparison) ?? []
+    let panels = latency.map { [[$0.panel]] } ?? []
+    strips = LatencyStrips(groups: panels).lines(in: frame, isCompact: screen.report.isComparison)
     let stalePanels = screen.services.excerptPanels
     charts = (0...2).map { screen.story?.lines(ofFirst: $0, above: stalePanels, in: frame) ?? [] }
     (write, discovery) = (screen.write, screen.services.excerpt)
@@ -153,6 +154,14 @@ struct ScreenLayout {
     for part in parts { if let index = rest.firstIndex(of: part) { rest.remove(at: index) } }
     rest.sort { urgency(of: $0) > urgency(of: $1) }
     return adding(rest, to: parts, within: limit, isShortened: true)
+  }
+
+  /// The main picture, and its form on a terminal; nil if the screen has none.
+  var leadingPicture: (part: Part, blocks: [ReportBlock])? {
+    guard let part = mainPicture(among: [.object, .latency, .story, .discovery, .write]) else {
+      return nil
+    }
+    return (part, part == .object ? screen.objects.blocks() : pictures(of: [part]))
   }
 
   /// Returns the picture of what the scenario's steps or the verdict are about, if there is one.

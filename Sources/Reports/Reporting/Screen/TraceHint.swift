@@ -53,11 +53,11 @@ struct TraceHint {
     return .rendered(lines.map { terminalSafe($0) }.joined(separator: " \\\n  ") + "\n")
   }
 
-  var sections: [ReportSection] {
-    let lead = ReportBlock.paragraph(lead)
-    return [
-      ReportSection(in: [.markdown], [lead, .rendered("    \(terminalSafe(command))\n")]),
-      ReportSection(in: [.html], [lead, .code(command)]),
+  /// The command for Markdown or a web page.
+  var blocks: [ReportBlock] {
+    [
+      .paragraph(lead), .only(.markdown, [.rendered("    \(terminalSafe(command))\n")]),
+      .only(.html, [.code(command)]),
     ]
   }
 }

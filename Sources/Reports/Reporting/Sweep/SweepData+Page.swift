@@ -119,8 +119,8 @@ extension SweepData {
     return tiles
   }
 
-  /// The chart of the curves; empty if there are too few values or too many curves.
-  var chart: [ReportBlock] {
+  /// Returns the chart of the curves; empty if there are too few values or too many curves.
+  func chart(in format: ReportFormat) -> [ReportBlock] {
     let curves = curves
     // There are only four colors, each of which can be dashed.
     guard let axis = valueAxis, let xAxis = SettingAxis(self),
@@ -128,19 +128,19 @@ extension SweepData {
     else {
       return []
     }
-    let drawn = zip(curves, names(of: curves)).enumerated().map { index, named in
+    // Only a page sets the name of a key as code.
+    let names = names(of: curves).map {
+      format == .svg ? $0.withText($0.text.replacing("`", with: "")) : $0
+    }
+    let drawn = zip(curves, names).enumerated().map { index, named in
       let isSecond = curves[..<index].contains { $0.figure.design == named.0.figure.design }
       return line(
         of: named.0, named.1, xAxis, axis,
         isDashed: isSecond && designs.count > 1 && paths.count == 1)
     }
-    // As many labels as fit on a phone, whose plot is about 28 characters wide.
+    // As many labels as fit on a phone, whose plot is about 28 characters wide, or a picture.
     let room = Double((xAxis.values.map(\.columns).max() ?? 1) + 3) / 28
-    var ticks = Array(xAxis.ticks.prefix(2))
-    for tick in xAxis.ticks where ticks.allSatisfy({ abs($0.position - tick.position) >= room }) {
-      ticks.append(tick)
-    }
-    ticks.sort { $0.position < $1.position }
+    let ticks = xAxis.ticks.spaced(atLeast: min(room, 1) / (format == .svg ? 3 : 1))
     let chart = LineChart(
       title: subjectOfChart.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
       yTicks: axis.ticks(height: 280), curves: drawn,
@@ -192,7 +192,8 @@ struct SettingName {
 
   init(_ path: String) {
     self.path = path
-    noun = path.split(separator: ".").last.flatMap { Self.nouns[String($0)] }
+    let site = path.hasPrefix("rtt.") ? "round trip to \(path.dropFirst(4))" : nil
+    noun = site ?? path.split(separator: ".").last.flatMap { Self.nouns[String($0)] }
   }
 
   var title: String { noun?.capitalizedFirst ?? path }

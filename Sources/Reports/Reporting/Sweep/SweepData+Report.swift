@@ -30,13 +30,27 @@ extension SweepData: Reportable {
       return frame.firstInView(of: [whole, terminalBlocks(middle: .lines(hint), limit: limit)])
     }
     let sections = [
-      ReportSection(in: [.terminal], terminalBlocks()), ReportSection(in: [.markdown], [verdict]),
-      ReportSection("Trend", in: [.html], chart),
+      ReportSection(in: [.terminal], terminalBlocks()),
+      ReportSection(in: [.markdown], [verdict] + markdownChart(options.display)),
+      ReportSection("Trend", in: [.html], chart(in: .html)),
+      ReportSection(in: [.svg], svgChart(options.display)),
       ReportSection(
         "All simulated values", in: [.markdown, .html], [.table(table(figures, frame))]),
       ReportSection(in: [.markdown], [remarks]),
     ]
     return Report(cover: { cover }, sections: sections)
+  }
+
+  private func markdownChart(_ display: DisplayOptions) -> [ReportBlock] {
+    let frame = ReportFrame(embedding: display)
+    return frame.draws ? frame.preformatted([.lines(picture(in: frame, height: 14))]) : []
+  }
+
+  /// Returns the chart of a picture, or the table as text if the figures make no chart.
+  private func svgChart(_ display: DisplayOptions) -> [ReportBlock] {
+    let (chart, frame) = (chart(in: .svg), ReportFrame(embedding: display))
+    let notice = ReportBlock.paragraphs(summary.prefix(1).filter { $0.hasPrefix("Interrupted") })
+    return notice + (chart.isEmpty ? frame.preformatted([.table(terminalTable(frame))]) : chart)
   }
 
   private var titleOfFigures: String { "\(subjectOfChart), by \(paths.listed)" }

@@ -15,17 +15,10 @@ struct SweepLineChart {
   init?(_ data: SweepData, _ frame: ReportFrame) {
     curves = data.curves.filter(\.hasValue)
     guard let axis = data.valueAxis, let xAxis = SettingAxis(data),
-      curves.count <= Self.markers(frame).count
+      curves.count <= frame.charset.markers.count
     else { return nil }
     (self.data, self.frame, self.axis, self.xAxis) = (data, frame, axis, xAxis)
   }
-
-  private static func markers(_ frame: ReportFrame) -> [Character] {
-    Array(frame.charset == .ascii ? "*o#+@%&$" : "●○■□▲△◆◇")
-  }
-
-  /// The glyphs of a line in the upper, middle and lower third of a row.
-  private var strokes: [Character] { Array(frame.charset == .ascii ? "'-." : "▔─▁") }
 
   private var titleLines: [Line] {
     let scales =
@@ -74,7 +67,7 @@ struct SweepLineChart {
   }
 
   private func marker(of curve: Int) -> Span {
-    Span(String(Self.markers(frame)[curve]), style(of: curve))
+    Span(String(frame.charset.markers[curve]), style(of: curve))
   }
 
   private func markerLabel(of curve: Int) -> String { "(\(marker(of: curve).text)) " }
@@ -128,7 +121,7 @@ struct SweepLineChart {
       guard let from = start.y, let to = end.y, first < last else { continue }
       for column in first...last {
         let height = from + (to - from) * Double(column - first) / Double(last - first)
-        let stroke = String(strokes[grid.third(at: height)])
+        let stroke = String(frame.charset.strokes[grid.third(at: height)])
         grid.cells[grid.row(at: height)][column] = Span(stroke, style(of: index))
       }
     }

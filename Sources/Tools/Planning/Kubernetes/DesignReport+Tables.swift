@@ -150,7 +150,7 @@ extension DesignReport {
         ? "No service has an autoscaler." : "The autoscalers of \(scaled.listed) remain.")
       + (designs.contains { $0.kind == .standby } ? " The design standby starts smaller." : "")
     var section = ReportSection("The application", [.table(table)] + ReportBlock.paragraphs([note]))
-    section.titleFormats = ReportFormat.allCases
+    section.titleFormats = ReportFormat.documents
     return section
   }
 

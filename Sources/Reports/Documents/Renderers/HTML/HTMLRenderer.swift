@@ -89,6 +89,7 @@ struct HTMLRenderer {
     case .code(let text): Markup("pre", ["class": "scroll", "tabindex": "0"], text)
     case .table(let table): table.markup
     case .lineChart(let chart): chart.markup
+    case .lineCharts(let charts): Markup("div", class: "columns", charts.map(\.markup))
     case .lanes(let chart): chart.markup
     case .waterfalls(let charts): Markup("div", class: "columns", charts.map(\.markup))
     case .barTable(let table): table.markup

@@ -24,6 +24,12 @@ extension ReplayView.Lane {
   }
 
   var markup: Markup {
+    let heading = title.isEmpty ? Markup.none : Markup("p", class: "name", prose: title)
+    return Markup("div", class: "track", [heading, drawing])
+  }
+
+  /// The intervals with their labels.
+  var drawing: Markup {
     let parts = intervals.enumerated().flatMap { index, interval in
       let from = min(interval.from.clampedToUnit, 1 - Self.minWidth)
       let width = (max(interval.to.clampedToUnit - from, Self.minWidth)).svgPercent
@@ -35,12 +41,10 @@ extension ReplayView.Lane {
     }
     let summary =
       title + ": " + intervals.map(\.label).filter { !$0.isEmpty }.joined(separator: ", ")
-    let drawing = Markup(
+    return Markup(
       "svg",
       ["class": "lane", "role": "img", "aria-label": summary, "width": "100%", "height": "22"],
       parts)
-    let heading = title.isEmpty ? Markup.none : Markup("p", class: "name", prose: title)
-    return Markup("div", class: "track", [heading, drawing])
   }
 
   /// Returns the label of an interval: inside it if it fits, and else in the free space beside a

@@ -85,7 +85,14 @@ package struct LineChart {
       "figure", [caption, Markup("div", class: "inset" + margin, plot)])
   }
 
-  /// The title and the legend. A single curve is named by the title.
+  /// The name and the CSS classes of each line. The title names a single curve without details.
+  var legend: [(name: BadgedName, classes: String)] {
+    let isNeeded = curves.count > 1 || curves.contains { !$0.name.detail.isEmpty }
+    let limits = limit.map { [(BadgedName($0.label), "limit")] } ?? []
+    return (isNeeded ? curves.map { ($0.name, cssClasses($0)) } : []) + limits
+  }
+
+  /// The title and the legend.
   package var caption: Markup {
     func legendItem(cssClass kind: String, _ name: BadgedName) -> Markup {
       let stroke = Markup(
@@ -93,8 +100,7 @@ package struct LineChart {
         [Markup("path", ["class": kind, "d": "M0 5H22"])])
       return Markup("li", [stroke, name.markup])
     }
-    var items = curves.count > 1 ? curves.map { legendItem(cssClass: cssClasses($0), $0.name) } : []
-    if let limit { items.append(legendItem(cssClass: "limit", BadgedName(limit.label))) }
+    let items = self.legend.map { legendItem(cssClass: $1, $0) }
     let legend = items.isEmpty ? Markup.none : Markup("ul", class: "legend", items)
     return Markup("figcaption", [Markup("span", prose: title), legend])
   }
@@ -112,11 +118,12 @@ package struct LineChart {
       Markup("path", ["class": cssClasses($0), "d": svgPathData($0)])
     }
     parts.append(SVGLayout.fullWidthSVG(height: height, paths))
-    if curves.allSatisfy({ unbrokenSegments($0).isEmpty }) {
+    if curves.allSatisfy({ unbrokenSegments($0).isEmpty && $0.crosses.isEmpty }) {
       parts.append(Markup("text", ["x": "75%", "y": "60%", "text-anchor": "middle"], "no data"))
     }
-    let names = curves.map {
-      $0.name.text == $0.endLabel ? $0.endLabel : "\($0.name.text) \($0.endLabel)"
+    let names = curves.map { curve in
+      let end = curve.name.text == curve.endLabel ? "" : curve.endLabel
+      return [curve.name.text, curve.name.detail, end].filter { !$0.isEmpty }.joined(separator: " ")
     }
     let label = ([title] + names).joined(separator: "; ")
     return Markup(

@@ -15,7 +15,7 @@ package struct Markup {
     source = "<\(name)"
     for (name, value) in attributes {
       guard let value else { continue }
-      source += value.isEmpty ? " \(name)" : " \(name)=\"\(Self.escaped(value))\""
+      source += " \(name)=\"\(Self.escaped(value))\""
     }
     source += ">"
     for part in content { source += part.source }
@@ -92,6 +92,9 @@ package struct Markup {
   /// This `html` element as a complete document.
   package var document: String { "<!DOCTYPE html>\n\(source)\n" }
 
+  /// This `svg` element as a complete file.
+  var svgDocument: String { "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\(source)\n" }
+
   private static let voidElements: Set<String> = ["input", "meta"]
 
   /// Returns `text` escaped for an element or a quoted attribute of HTML or XML.
@@ -105,8 +108,9 @@ package struct Markup {
       case ">": result += "&gt;"
       case "\"": result += "&quot;"
       case "\n", "\t": result.unicodeScalars.append(scalar)
-      // HTML does not allow control characters, even escaped.
-      case "\0"..<" ", "\u{7F}"..."\u{9F}": result.unicodeScalars.append("\u{FFFD}")
+      // HTML and XML allow neither control characters nor these noncharacters, even escaped.
+      case "\0"..<" ", "\u{7F}"..."\u{9F}", "\u{FFFE}", "\u{FFFF}":
+        result.unicodeScalars.append("\u{FFFD}")
       default: result.unicodeScalars.append(scalar)
       }
     }

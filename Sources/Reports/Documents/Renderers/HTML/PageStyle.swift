@@ -170,7 +170,7 @@ enum PageStyle {
     .state { margin: 16px 0 10px; }
     .state p { min-height: 3.1em; margin-bottom: 4px; max-width: none; font-size: 15px; }
     .clock { margin-right: 10px; font-variant-numeric: tabular-nums; }
-    .state dl { display: grid; grid-template-columns: repeat(3, minmax(0, 10em)); margin: 0; }
+    .state dl { display: grid; grid-template-columns: repeat(4, minmax(0, 10em)); margin: 0; }
     .state dt { font-size: 13px; color: var(--soft); }
     .state dd { margin: 0; font-size: 15px; font-variant-numeric: tabular-nums; }
     .controls { display: flex; flex-wrap: wrap; gap: 8px; padding-left: var(--gutter); }

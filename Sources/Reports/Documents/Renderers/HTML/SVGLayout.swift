@@ -11,6 +11,17 @@ package struct AxisTick: Equatable {
   }
 }
 
+extension [AxisTick] {
+  /// Returns the ticks that are at least `room` from every earlier one, from left to right.
+  package func spaced(atLeast room: Double) -> [AxisTick] {
+    var kept: [AxisTick] = []
+    for tick in self where kept.allSatisfy({ abs($0.position - tick.position) >= room }) {
+      kept.append(tick)
+    }
+    return kept.sorted { $0.position < $1.position }
+  }
+}
+
 /// Coordinates in SVG charts. Horizontal positions are fractions of the page's width and vertical
 /// ones are pixels, so that text keeps its size on every screen.
 enum SVGLayout {

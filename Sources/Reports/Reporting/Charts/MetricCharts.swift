@@ -4,9 +4,9 @@ import FedsimResults
 import FedsimScorecards
 import FedsimStatistics
 
-/// The character charts of one or more scenarios. They become tables on a narrow terminal or with
-/// `--accessible`.
-struct TerminalCharts {
+/// The charts of the metrics of one or more scenarios. They become tables on a narrow terminal or
+/// with `--accessible`.
+struct MetricCharts {
   let outcomes: [Outcome]
   let judgements: [Judgement]
   let options: ReportOptions
@@ -27,18 +27,26 @@ struct TerminalCharts {
       case .leaders: "the result records no election"
       case _ where outcomes.contains { $0.isAlwaysZero(.resolveLatency) }:
         "every lookup takes no time; --chart services shows what they return"
-      default: "no request succeeded in the measured time"
+      case .timeline: "no request succeeded in the measured time"
+      default: "no request ended in the measured time"
       }
     return frame.wrapped("There is no \(kind.rawValue) chart, because \(reason).")
+  }
+
+  /// Returns the chart of `kind` as vector graphics; empty if it has no such form, or no data.
+  func graphics(_ kind: ChartKind) -> [ReportBlock] {
+    switch kind {
+    case .percentiles, .cdf, .histogram: distributionChart(kind).graphics
+    case .timeline: timelines.flatMap(\.graphics)
+    default: []
+    }
   }
 
   private func chart(_ kind: ChartKind) -> [Line] {
     switch kind {
     case .percentiles, .cdf, .histogram:
-      joined(
-        metrics.map { distributionChart(kind, of: $0).lines() }
-          + (options.metrics == nil ? [apiChart(kind)?.lines() ?? []] : []))
-    case .timeline: joined(metrics.map { timelineChart(of: $0)?.lines() ?? [] })
+      distributionChart(kind).lines(in: frame)
+    case .timeline: joined(timelines.map { $0.lines() })
     case .leaders: LeaderChart(outcomes: outcomes, runs: runs ?? [], frame: frame).lines()
     case .staleness:
       runs.map { StalenessChart(outcomes: outcomes, runs: $0, frame: frame).lines() } ?? []
@@ -56,7 +64,7 @@ struct TerminalCharts {
     func durationMetricsWithData(_ metrics: [Metric]) -> [Metric] {
       metrics.filter { metric in
         metric.entry.kind == .distribution && metric.entry.unit == .duration
-          && outcomes.contains { $0.hasData(metric) && !$0.isAlwaysZero(metric) }
+          && outcomes.contains { $0.distribution(of: metric).count > 0 && !$0.isAlwaysZero(metric) }
       }
     }
     // The users' calls are never drawn together with the API servers' requests to etcd.
@@ -68,24 +76,38 @@ struct TerminalCharts {
       ?? durationMetricsWithData([.syncLag])
   }
 
-  /// Returns the chart of kubectl's writes; nil unless all scenarios have some.
-  private func apiChart(_ kind: ChartKind) -> DistributionChart? {
-    guard outcomes.allSatisfy({ $0.hasData(.apiWrite) }) else { return nil }
-    var chart = distributionChart(kind, of: .apiWrite)
-    chart.filter = Scorecard.apiWrites
-    return chart
-  }
-
-  private func distributionChart(_ kind: ChartKind, of metric: Metric) -> DistributionChart {
-    DistributionChart(
-      kind: kind, metric: metric, outcomes: outcomes, label: options.by, frame: frame)
-  }
-
-  func timelineChart(of metric: Metric) -> TimelineChart? {
-    guard !outcomes.allSatisfy({ $0.isAlwaysZero(metric) }) else { return nil }
-    return runs.map {
-      TimelineChart(metric: metric, outcomes: outcomes, runs: $0, label: options.by, frame: frame)
+  /// Returns the distributions of the `metrics`, and those of kubectl's writes if all scenarios
+  /// have some.
+  private func distributionChart(_ kind: ChartKind) -> DistributionChart {
+    var panels = metrics.flatMap { DistributionPanel.all(of: $0, in: outcomes, by: options.by) }
+    let writes = Scorecard.apiWrites
+    if options.metrics == nil,
+      outcomes.allSatisfy({ $0.distribution(of: .apiWrite, filter: writes).count > 0 })
+    {
+      // As in the scorecard, nobody is expected to use a cluster that is lost with its region.
+      let working = outcomes.map { outcome in
+        let lost = Scorecard(outcome).lostClusters
+        return outcome.keeping(
+          .cluster, among: outcome.clusters.map(\.name).filter { !lost.contains($0) })
+      }
+      panels += DistributionPanel.all(of: .apiWrite, in: working, by: options.by, filter: writes)
     }
+    return DistributionChart(
+      kind == .cdf ? .cumulative : kind == .histogram ? .histogram : .percentiles, panels)
+  }
+
+  /// The `metrics` over time, on one axis.
+  private var timelines: [TimelineChart] {
+    var charts = metrics.compactMap(timelineChart)
+    let axis = LogAxis(covering: charts.flatMap(\.latencies))
+    for index in charts.indices { charts[index].axis = axis }
+    return charts
+  }
+
+  /// Returns the chart of `metric` over time; nil if there is nothing to draw.
+  func timelineChart(of metric: Metric) -> TimelineChart? {
+    guard !outcomes.allSatisfy({ $0.isAlwaysZero(metric) }), let runs else { return nil }
+    return TimelineChart(of: metric, outcomes, runs, by: options.by, in: frame)
   }
 
   /// The run that charts over time show for each outcome; nil if an outcome has none.
