@@ -13,8 +13,9 @@ struct StepSeries: Sendable {
   private let regions: [String]
   /// The highest staleness in each step, by owning region * regions + reading region.
   private var staleness: [[Int64?]]
-  /// By region, then by the step in which the request was answered.
-  private var succeeded: [[Int64]]
+  /// By region * `stepCount` + the step in which the request was answered.
+  private var succeeded: [Int64]
+  private let stepCount: Int
 
   /// The most client regions that get series of their own. Beyond it, only the total is kept.
   private static let mostRegions: Int = 8
@@ -34,10 +35,11 @@ struct StepSeries: Sendable {
     let (step, count) = Self.steps(until: end)
     (self.regions, self.ratio, self.step) = (regions, ratio, step)
     let groups = splitsRegions ? regions.count : 1
-    let zeros: [Int64] = Array(repeating: 0, count: max(1, count))
-    succeeded = Array(repeating: zeros, count: groups)
+    stepCount = max(1, count)
+    let zeros: [Int64] = Array(repeating: 0, count: stepCount)
+    succeeded = Array(repeating: 0, count: groups * stepCount)
     latencies = Array(repeating: ClientMetrics.latencyMetrics.map { _ in [] }, count: groups)
-    failed = succeeded
+    failed = Array(repeating: zeros, count: groups)
     staleness = Array(repeating: zeros.map { _ in nil }, count: regions.count * regions.count)
   }
 
@@ -50,7 +52,7 @@ struct StepSeries: Sendable {
       latencies[group][metric] = failed[0].map { _ in Histogram(bucketsPerDoubling: 64) }
     }
     latencies[group][metric][index(due)].record(latency)
-    succeeded[group][index(now)] += 1
+    succeeded[group * stepCount + index(now)] += 1
   }
 
   mutating func recordFailure(due: SimTime, in region: Int) {
@@ -58,7 +60,7 @@ struct StepSeries: Sendable {
   }
 
   private func index(_ time: SimTime) -> Int {
-    min(Int(time.nanoseconds / step.nanoseconds), failed[0].count - 1)
+    min(Int(time.nanoseconds / step.nanoseconds), stepCount - 1)
   }
 
   /// A read of an object of region `from` in region `to`, and how stale it was.
@@ -80,7 +82,9 @@ struct StepSeries: Sendable {
 
   /// Returns the successful requests of `groups` together, in thousandths per second.
   private func throughput(of groups: [Int], _ labels: Labels) -> SeriesRecord {
-    let counts = failed[0].indices.map { index in groups.reduce(0) { $0 + succeeded[$1][index] } }
+    let counts = (0..<stepCount).map { index in
+      groups.reduce(0) { $0 + succeeded[$1 * stepCount + index] }
+    }
     return series(.okRate, .value, labels, counts.map { $0 * 1_000_000_000_000 / step.nanoseconds })
   }
 

@@ -32,17 +32,29 @@ final class DistributionTests: XCTestCase {
     return report.rendered(as: .terminal, options).components(separatedBy: "\n")
   }
 
-  /// Checks that the cumulative curve of each region ends at the `ratio` of that region.
-  private func checkEnds(of metric: Metric, at ratio: Metric, in outcome: Outcome, _ text: String) {
-    for region in outcome.labelValues(.region, of: ratio) {
+  /// Returns the success rate of `clients`, from the counts of their requests.
+  private func successRate(of metric: Metric, _ clients: Labels, in outcome: Outcome) -> Double? {
+    func value(_ metric: Metric) -> Double? {
+      outcome.value(metric, .value, filter: clients).merged.map { Double($0) }
+    }
+    guard metric == .callLatency else { return value(.okRatio).map { $0 / 1e6 } }
+    guard let answered = value(.callsSucceeded), let failed = value(.callsFailed) else {
+      return nil
+    }
+    return answered + failed > 0 ? answered / (answered + failed) : nil
+  }
+
+  /// Checks that the cumulative curve of each region ends at its success rate.
+  private func checkEnds(of metric: Metric, in outcome: Outcome, _ text: String) {
+    for region in outcome.regions {
       let clients = Labels(.region, region)
-      guard let expected = outcome.value(ratio, .value, filter: clients).merged else { continue }
+      guard let expected = successRate(of: metric, clients, in: outcome) else { continue }
       let requests = outcome.distribution(of: metric, filter: clients)
       let curve = DistributionPanel.Curve(name: "", pen: CurvePen(0), requests: requests)
       let chart = DistributionChart(.cumulative, [DistributionPanel(subject: "", curves: [curve])])
       let heights = chart.heights(of: curve, count: 50).compactMap(\.self)
       XCTAssertEqual(heights, heights.sorted(), text)
-      XCTAssertEqual(heights.last ?? -1, Double(expected) / 1e6, accuracy: 1e-5, text)
+      XCTAssertEqual(heights.last ?? -1, expected, accuracy: 1e-5, text)
       guard case .lineCharts(let drawn) = chart.graphics.first else { return XCTFail(text) }
       XCTAssertEqual(drawn[0].curves[0].points.last??.y ?? -1, heights.last ?? 0, accuracy: 1e-9)
       let phases = RunPhase.allCases.map {
@@ -59,7 +71,7 @@ final class DistributionTests: XCTestCase {
       // A shorter run ends in the middle of most faults, with requests in flight.
       let outcome = try design.outcome(overrides: draws.oneIn(2) ? ["duration=25s"] : [])
       let metric: Metric = design.text.contains("operation: put") ? .writeLatency : .readLatency
-      checkEnds(of: metric, at: .okRatio, in: outcome, design.text)
+      checkEnds(of: metric, in: outcome, design.text)
     }
   }
 
@@ -67,7 +79,7 @@ final class DistributionTests: XCTestCase {
     try LongRun.require()
     try forEverySeed(count: LongRun.choose(quick: 1, sample: 4, long: 40)) { draws in
       let design = RandomDesign(application: &draws)
-      checkEnds(of: .callLatency, at: .callOKRatio, in: try design.outcome(), design.text)
+      checkEnds(of: .callLatency, in: try design.outcome(), design.text)
     }
   }
 
@@ -77,7 +89,7 @@ final class DistributionTests: XCTestCase {
       outcome.runs[0].records.removeAll { dropped.contains($0.metric) }
       outcome.runs[0].phased.removeAll { dropped.contains($0.metric) }
       let saved = try ResultFile.decode(ResultFile.encode(outcome))
-      checkEnds(of: .writeLatency, at: .okRatio, in: saved, "without \(dropped)")
+      checkEnds(of: .writeLatency, in: saved, "without \(dropped)")
     }
   }
 
