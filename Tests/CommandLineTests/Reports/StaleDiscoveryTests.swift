@@ -90,7 +90,7 @@ final class StaleDiscoveryTests: XCTestCase {
   func testASavedResultShowsTheStaleEndpointsInEveryFormat() throws {
     try LongRun.require()
     let saved = printed(["run", "-", "--format", "json"], input: Self.lostRegion)
-    for options in [[], ["--chart", "services"], ["--format", "markdown"]] {
+    for options in [[], ["--chart", "services"], ["--format", "markdown", "--chart", "services"]] {
       let report = printed(["report", "-"] + options, input: saved)
       XCTAssertTrue(report.contains("us-east-1 gone"), "\(options)")
       XCTAssertTrue(options.isEmpty || report.contains("stale 20 s"), "\(options)")

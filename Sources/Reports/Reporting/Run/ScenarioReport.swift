@@ -113,7 +113,9 @@ package struct ScenarioReport: Exportable {
     let question = ReportBlock.paragraphs([shown.common(\.question) ?? ""], isLiteral: true)
     // The tables of a screen have no rows for the expectations of a comparison.
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let tables = screen.requests.blocks() + screen.tables + (isComparison ? checks.blocks : [])
+    let stages = ReportBlock.paragraphs([screen.stages])
+    let tables =
+      stages + screen.requests.blocks() + screen.tables + (isComparison ? checks.blocks : [])
     return [.rendered("## \(markdownEscaped(title))\n")] + question + charts.blocks + tables
       + ReportBlock.paragraphs(summary.warnings + summary.assumptions) + screen.verdict.blocks
   }
