@@ -13,6 +13,11 @@ extension Outcome {
     return (clusters.count == 1 ? nil : role(ofCluster: most.labels[.cluster] ?? ""), most.scalar)
   }
 
+  /// The most leader changes of any cluster in any run.
+  package var highestLeaderChangeCount: Int64 {
+    wholeRunRecords(.leaderChanges).map(\.scalar).max() ?? 0
+  }
+
   /// The clusters from which a hub has taken objects away. Their absence there counts as no lag.
   package var evictedClusters: [String] { labelValues(.cluster, of: .evictedCopies) }
 

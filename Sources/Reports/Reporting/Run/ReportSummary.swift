@@ -72,7 +72,7 @@ package struct ReportSummary {
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
     let observations = headline.observations.map { clause in
       var line = VerdictLine(clause)
-      line.need = clause == headline.eviction ? .required : .wanted
+      line.need = [headline.eviction, headline.instability].contains(clause) ? .required : .wanted
       return line
     }
     // Without a harm, the sentence on what went well stays the first.
@@ -80,7 +80,13 @@ package struct ReportSummary {
     let lines =
       opening.map { VerdictLine($0) } + observations
       + more.dropFirst(opening.count).map { VerdictLine($0) }
-    let found = Conclusion.abridging(harms + lines)
+    var found = Conclusion.abridging(harms + lines)
+    // A reader must know that the winner keeps changing its leader before choosing it.
+    if headline.hasUnstableWinner, let clause = headline.instability,
+      let index = found.firstIndex(where: { $0.brief == VerdictLine(clause).brief })
+    {
+      found.insert(found.remove(at: index), at: 0)
+    }
     return Conclusion(alerts: alerts, findings: found.isEmpty ? headline.findings : found)
   }
 

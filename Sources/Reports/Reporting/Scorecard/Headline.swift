@@ -8,6 +8,9 @@ import FedsimText
 /// The sentences that state the result: findings, each about one row of the scorecard and its
 /// cause, and then their context.
 struct Headline {
+  /// The number of leader changes that the faults of an ordinary scenario cause.
+  private static let fewLeaderChanges: Int64 = 3
+
   let table: ScorecardTable
   let causes: [MeasuredCauses]
   let objects: ObjectFindings
@@ -51,11 +54,25 @@ struct Headline {
     context = (clauses + observations).map { $0.capitalizedFirst + "." }
   }
 
-  /// The clauses on a single design that answer common questions, whether or not it has a harm.
+  /// The clauses that answer common questions, whether or not there is a harm.
   var observations: [String] {
-    guard outcomes.count == 1 else { return [] }
+    guard outcomes.count == 1 else { return [outcomes.repeatedLeaderChanges].compactMap(\.self) }
     return [eviction, outcomes[0].repeatedLeaderChanges, outcomes[0].callsLeavingRegion]
       .compactMap(\.self)
+  }
+
+  /// The clause on leader changes if there are so many that they are a finding of their own.
+  var instability: String? {
+    guard outcomes.contains(where: { $0.highestLeaderChangeCount > Self.fewLeaderChanges }) else {
+      return nil
+    }
+    return outcomes.count == 1 ? outcomes[0].repeatedLeaderChanges : outcomes.repeatedLeaderChanges
+  }
+
+  /// Whether a winner has such leader changes, although another design has none.
+  var hasUnstableWinner: Bool {
+    let counts = outcomes.map(\.highestLeaderChangeCount)
+    return counts.contains(0) && ranking.winners.contains { counts[$0] > Self.fewLeaderChanges }
   }
 
   /// The clause without which a single design's lag would mislead, unless another harm leads.

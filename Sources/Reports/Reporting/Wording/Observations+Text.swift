@@ -49,3 +49,17 @@ extension Outcome {
     }
   }
 }
+
+extension [Outcome] {
+  /// A clause on how often the leader changes in each design; nil unless one does so twice.
+  var repeatedLeaderChanges: String? {
+    guard contains(where: { $0.mostLeaderChanges != nil }) else { return nil }
+    let counts = map { outcome -> String? in
+      let count = outcome.highestLeaderChangeCount
+      let limit = outcome.runs.count > 1 && count > 1 ? "up to " : ""
+      return count == 0 ? "never" : limit + timesText(count)
+    }
+    let parts = counts.grouped(by: shortNames).map { "\($0) in \($1.listed)" }
+    return "the leader of etcd changes " + parts.joined(separator: ", and ")
+  }
+}
