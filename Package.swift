@@ -407,7 +407,7 @@ let package = Package(
     tests("ScorecardsTests", needs: ["Scorecards", "TestSupport", "SimulationSupport"]),
     tests("DocumentsTests", needs: ["Documents", "TestSupport"]),
     tests("FindingsTests", needs: ["Findings", "TestSupport", "SimulationSupport"]),
-    tests("AdviceTests", needs: ["TestSupport", "SimulationSupport"]),
+    tests("AdviceTests", needs: ["TestSupport", "SimulationSupport", "Advice"]),
     tests("TracingTests", needs: ["Tracing", "TestSupport", "SimulationSupport"]),
     tests("PlayingTests", needs: ["Playing", "TestSupport", "SimulationSupport"]),
     tests("PagesTests", needs: ["Planning", "SimulationSupport", "TestSupport"]),

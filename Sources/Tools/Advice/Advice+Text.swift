@@ -25,37 +25,80 @@ extension Advice {
       }
     }
     let opening = ReportBlock.group(ReportBlock.paragraphs(causes + [introduction]))
-    guard !best.isEmpty else { return [opening] }
+    let helpful = best.map { row(ofHelpful: $0, withoutProvider) }
+    let traded = trades.map { row(ofTrade: $0, withoutProvider) }
+    return [opening] + table(helpful, in: frame)
+      + ReportBlock.paragraphs(traded.isEmpty ? [] : [tradeIntroduction]) + table(traded, in: frame)
+  }
+
+  /// Returns the options of a change that improves a target, and its cells.
+  private func row(ofHelpful trial: Trial, _ shortened: (String) -> String) -> [String] {
     let namesRows =
       baseline.harms.isEmpty && targets.count > 1
       || best.flatMap(\.improved).distinct.count(where: targets.contains) > 1
-    let rows = best.map { trial -> [String] in
-      let row = trial.improved[0]
-      let (before, after) = baseline.figures(of: row, and: trial.card)
-      let figures = row.texts(ofFigures: [before, after], as: .compactCell)
-      let losses =
-        trial.worsened.prefix(2).map { change(of: $0, by: trial) }
-        + trial.regionalLosses.map {
-          "in \(withoutProvider($0.region)), "
-            + Self.change(of: $0.row, from: $0.before, to: $0.after)
-        }
-      let cost = (losses.map { $0.capitalizedFirst + "." } + [trial.remedy.risk]).filter {
-        !$0.isEmpty
-      }
-      return [
-        trial.remedy.overrides.map { "--set \(shellQuoted($0))" }.joined(separator: " "),
-        trial.remedy.field + (namesRows ? " (\(row.subject))" : ""), figures[0], figures[1],
-        cost.isEmpty ? "None was measured." : cost.joined(separator: " "),
-      ]
-    }
+    let row = trial.improved[0]
+    let (before, after) = baseline.figures(of: row, and: trial.card)
+    let figures = row.texts(ofFigures: [before, after], as: .compactCell)
+    let words =
+      trial.remedy.field + (namesRows ? " (\(row.subject))" : "")
+      + (trial.ended.isEmpty ? "" : ", which also ends \(Self.phrase(trial.ended))")
+    let losses = Array(trial.worsened.prefix(2))
+    return [
+      trial.remedy.options, words, figures[0], figures[1], cost(of: trial, losses, shortened),
+    ]
+  }
 
-    guard frame.format != .terminal else {
-      return [opening, .group(terminalTable(rows, frame))]
+  /// Returns the options of a change that ends a symptom, and its cells. Its cost always has the
+  /// downtime if that grows at all.
+  private func row(ofTrade trial: Trial, _ shortened: (String) -> String) -> [String] {
+    let symptom = trial.ended[0]
+    let longer = [ScoreRow.callDowntime, .apiDowntime].filter { row in
+      let (before, after) = baseline.figures(of: row, and: trial.card)
+      let texts = row.texts(ofFigures: [before, after], as: .sentence)
+      guard let old = before.map(\.bound) ?? 0, let new = after?.bound else { return false }
+      return new > old && texts[0] != texts[1]
     }
+    let shares = ScoreRow.requestsFailed.texts(
+      ofFigures: [baseline[.requestsFailed]], as: .compactCell)
+    let before =
+      symptom == .leaderChanges ? "\(leaderChanges.grouped) changes" : "\(shares[0]) fail"
+    let severe = trial.card.harms.filter(trial.worsened.contains)
+    let losses = Array((longer + severe + trial.worsened).distinct.prefix(3))
+    return [
+      trial.remedy.options, trial.remedy.field,
+      before, "none", cost(of: trial, losses, shortened),
+    ]
+  }
+
+  private func cost(of trial: Trial, _ rows: [ScoreRow], _ shortened: (String) -> String) -> String
+  {
+    let regional = trial.regionalLosses.filter { !rows.contains($0.row) }.map {
+      "in \(shortened($0.region)), " + Self.change(of: $0.row, from: $0.before, to: $0.after)
+    }
+    let losses = (rows.map { change(of: $0, by: trial) } + regional).map {
+      $0.capitalizedFirst + "."
+    }
+    let sentences = (losses + [trial.remedy.risk]).filter { !$0.isEmpty }
+    return sentences.isEmpty ? "None was measured." : sentences.joined(separator: " ")
+  }
+
+  private func table(_ rows: [[String]], in frame: ReportFrame) -> [ReportBlock] {
+    guard !rows.isEmpty else { return [] }
+    guard frame.format != .terminal else { return [.group(terminalTable(rows, frame))] }
     var table = ReportTable("Change")
     table.columns += [.number("Before"), .number("After"), .text("Cost"), .text("To simulate it")]
     for row in rows { table.addRow(row.dropFirst() + [row[0]]) }
-    return [opening, .table(table)]
+    return [.table(table)]
+  }
+
+  private static func phrase(_ symptoms: [Symptom]) -> String {
+    symptoms.map { "the " + $0.noun }.listed
+  }
+
+  private var tradeIntroduction: String {
+    let ended = Self.phrase(trades.flatMap(\.ended).distinct)
+    return "\(trades.count == 1 ? "This change ends" : "These changes end") \(ended) with seeds "
+      + "\((seeds + confirmationSeeds).sorted().map(String.init).listed):"
   }
 
   private var introduction: String {
@@ -69,9 +112,9 @@ extension Advice {
         ? "the latency" : rows.map { "the \($0.subject)" }.joined(separator: " \(word) ")
     }
     guard !best.isEmpty else {
-      let scope = finalists.isEmpty ? "" : " on other seeds too"
-      return "\(tried) Nothing clearly reduces \(goal(targets, "or"))\(scope). To try other "
-        + "designs, use `fedsim plan --current`."
+      let scope = trials.contains { $0.isConfirmed != nil } ? " on other seeds too" : ""
+      let hint = trades.isEmpty ? " To try other designs, use `fedsim plan --current`." : ""
+      return "\(tried) Nothing clearly reduces \(goal(targets, "or"))\(scope).\(hint)"
     }
     let met = targets.filter { row in best.contains { $0.improved.contains(row) } }
     let unmet = baseline.harms.isEmpty ? [] : targets.filter { !met.contains($0) }
@@ -124,6 +167,13 @@ extension Advice {
     let bounds = [old, new].map { ($0.map(\.bound) ?? 0) ?? .max }
     let verb = bounds[1] < bounds[0] ? "falls" : "rises"
     return "the \(row.subject) \(verb) from \(texts[0]) to \(texts[1])"
+  }
+}
+
+extension Remedy {
+  /// The options that make the change on a command line.
+  fileprivate var options: String {
+    overrides.map { "--set \(shellQuoted($0))" }.joined(separator: " ")
   }
 }
 

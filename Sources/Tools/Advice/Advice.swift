@@ -1,6 +1,8 @@
+import FedsimFindings
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards
+import FedsimSimKernel
 
 /// The results of rerunning a scenario with each of several changes. The changes are chosen on the
 /// worst seed, and then have to hold on other seeds.
@@ -10,7 +12,7 @@ package struct Advice: Sendable {
     package let remedy: Remedy
     package let card: Scorecard
     /// The rows that clearly improve: the targets, and then the others.
-    package let improved: [ScoreRow]
+    package var improved: [ScoreRow]
     /// The rows that clearly get worse.
     package let worsened: [ScoreRow]
     /// The figures of single regions that clearly get worse, in rows that are not `worsened`.
@@ -19,6 +21,8 @@ package struct Advice: Sendable {
     let score: Double
     /// Whether the gain holds on other seeds; nil if that was not tried.
     var isConfirmed: Bool?
+    /// The symptoms that the change ends. For a finalist, they have also ended on other seeds.
+    package var ended: [Symptom]
   }
 
   package struct RegionalLoss: Sendable {
@@ -31,6 +35,8 @@ package struct Advice: Sendable {
   /// With these limits, advice takes at most 30 runs.
   package static let maxChanges: Int = 18
   package static let maxFinalists: Int = 5
+  /// The finalists that are chosen only because they end a symptom.
+  private static let maxTrades: Int = 2
   package static let confirmationSeedCount: Int = 2
 
   package let baseline: Scorecard
@@ -39,6 +45,10 @@ package struct Advice: Sendable {
   package let seeds: [UInt64]
   package private(set) var confirmationSeeds: [UInt64] = []
   package private(set) var trials: [Trial]
+  /// The indexes in `trials` of the changes to try on other seeds.
+  package private(set) var finalists: [Int] = []
+  /// The number of leader changes without a change of the scenario.
+  let leaderChanges: Int64
 
   /// Returns the rows of interest: the harms, or else the latencies and the rollout.
   package static func concerns(of card: Scorecard) -> [ScoreRow] {
@@ -65,6 +75,8 @@ package struct Advice: Sendable {
     self.baseline = baseline
     self.targets = targets
     seeds = outcome.runs.map(\.seed)
+    let symptoms = Symptom.allCases.filter { $0.isPresent(in: outcome, baseline) }
+    leaderChanges = outcome.highestLeaderChangeCount
     trials = reruns.map { remedy, rerun in
       let effect = ChangeEffect(from: outcome, baseline, to: rerun)
       let improved = (targets + concerns.filter { !targets.contains($0) }).filter(effect.improves)
@@ -79,20 +91,27 @@ package struct Advice: Sendable {
       }
       let helps =
         improved.contains(where: targets.contains) && !effect.backfires(improved, worsened)
+      let ended = remedy.removesFault ? [] : symptoms.filter(effect.isFree)
       return Trial(
         remedy: remedy, card: effect.after, improved: improved, worsened: worsened,
-        regionalLosses: helps
+        regionalLosses: helps || !ended.isEmpty
           ? effect.regionalLosses(since: byRegion).filter { !worsened.contains($0.row) } : [],
-        score: helps ? gain : 0)
+        score: helps ? gain : 0, ended: ended)
     }
+    let cures = trials.indices.filter { !trials[$0].ended.isEmpty }
+      .sorted { (trials[$1].ended.count, $0) < (trials[$0].ended.count, $1) }
+      .prefix(Self.maxTrades)
+    let helpful = first(
+      Self.maxFinalists - cures.count, of: helpfulChanges.filter { !cures.contains($0) })
+    finalists = (helpfulChanges.filter((helpful + cures).contains) + cures).distinct
   }
 
-  /// The indexes in `trials` of the changes that help most, the best first. A change is left out
-  /// if a better one has the same words, or if a part of it does about as well.
-  package var finalists: [Int] {
+  /// The indexes in `trials` of the changes that help with a target, the best first. A change is
+  /// left out if a better one has the same words, or if a part of it does about as well.
+  private var helpfulChanges: [Int] {
     let helpful = trials.indices.filter { !trials[$0].remedy.removesFault && trials[$0].score > 0 }
     let ranked = helpful.sorted { (trials[$1].score, $0) < (trials[$0].score, $1) }
-    let distinct = ranked.filter { index in
+    return ranked.filter { index in
       let (own, score) = (trials[index].remedy, trials[index].score)
       return ranked.first { trials[$0].remedy.field == own.field } == index
         && !ranked.contains {
@@ -100,7 +119,6 @@ package struct Advice: Sendable {
             && trials[$0].score > score * 0.95
         }
     }
-    return first(Self.maxFinalists, of: distinct)
   }
 
   /// Returns the first `count` of the `ranked` trials, with a place for the best one of each
@@ -119,18 +137,28 @@ package struct Advice: Sendable {
   package mutating func confirm(against outcome: Outcome, reruns: [Outcome]) {
     precondition(reruns.count == finalists.count, "each finalist needs a rerun")
     confirmationSeeds = outcome.runs.map(\.seed)
+    let helpful = helpfulChanges
     for (index, rerun) in zip(finalists, reruns) {
       let effects = zip(outcome.runs, rerun.runs).map { old, new in
         var (before, after) = (outcome, rerun)
         (before.runs, after.runs) = ([old], [new])
         return ChangeEffect(from: before, Scorecard(before), to: after)
       }
-      let row = trials[index].improved[0]
-      let affected = effects.filter { Self.concerns(of: $0.before).contains(row) || row.isNormal }
-      trials[index].isConfirmed =
-        !affected.isEmpty && affected.allSatisfy { $0.improves(row) }
-        && !effects.contains { $0.worsenedRows.contains(row) }
+      trials[index].ended.removeAll { symptom in !effects.allSatisfy { $0.isFree(of: symptom) } }
+      guard helpful.contains(index) else { continue }
+      // A median can be fast in one seed and slow in the next, whereas its p99 always improves.
+      let candidates = trials[index].improved.prefix(baseline.harms.isEmpty ? .max : 1)
+      let confirmed = candidates.firstIndex { Self.improves($0, inAll: effects) }
+      trials[index].isConfirmed = confirmed != nil
+      trials[index].improved.removeFirst(confirmed ?? 0)
     }
+  }
+
+  /// Returns whether `row` improves in each seed that it concerns, and gets worse in none.
+  private static func improves(_ row: ScoreRow, inAll effects: [ChangeEffect]) -> Bool {
+    let affected = effects.filter { concerns(of: $0.before).contains(row) || row.isNormal }
+    return !affected.isEmpty && affected.allSatisfy { $0.improves(row) }
+      && !effects.contains { $0.worsenedRows.contains(row) }
   }
 
   /// The few changes that help most and hold on other seeds, the best first.
@@ -138,9 +166,21 @@ package struct Advice: Sendable {
     first(4, of: finalists.filter { trials[$0].isConfirmed == true }).map { trials[$0] }
   }
 
+  /// The changes that end a symptom on all seeds, which none of the `best` or an earlier one ends.
+  package var trades: [Trial] {
+    var cured = best.flatMap(\.ended)
+    var trades: [Trial] = []
+    for trial in finalists.map({ trials[$0] }) where !trial.ended.allSatisfy(cured.contains) {
+      cured += trial.ended
+      trades.append(trial)
+    }
+    return trades
+  }
+
   /// Every rerun with its scorecard, for the key "advice" of a result.
   package var encoded: JSONNode {
     let chosen = best.map(\.remedy.overrides)
+    let listed = best + trades
     let all = trials.map { trial -> JSONNode in
       [
         "set": .strings(trial.remedy.overrides), "field": .string(trial.remedy.field),
@@ -149,6 +189,9 @@ package struct Advice: Sendable {
         "worsened": .strings(trial.worsened.map(\.rawValue)),
         "scorecard": Scorecard.codec.encode(trial.card),
         "confirmed": trial.isConfirmed.map { .bool($0) } ?? .null,
+        "ends": .strings(
+          listed.contains { $0.remedy.overrides == trial.remedy.overrides }
+            ? trial.ended.map(\.rawValue) : []),
         "worsenedRegions": .array(
           trial.regionalLosses.map {
             ["id": .string($0.row.rawValue), "region": .string($0.region)]

@@ -40,6 +40,13 @@ struct ChangeEffect {
     return gaps[1] < gaps[0] / 3
   }
 
+  /// Returns whether nothing is left of `symptom`. That does not count if something else never
+  /// recovers, because requests that wait forever do not fail, and a lost leader does not change.
+  func isFree(of symptom: Symptom) -> Bool {
+    symptom.isAbsent(from: changed, after) && !dodgesFault
+      && !after.harms.contains(where: after.isUnended)
+  }
+
   /// Whether the change delays the first election so much that a fault finds no leader to hit.
   private var dodgesFault: Bool {
     func leaders(_ run: SeedResult) -> Int {

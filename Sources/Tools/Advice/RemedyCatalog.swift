@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimFindings
 import FedsimJSON
 import FedsimPlans
 import FedsimResults
@@ -32,7 +33,7 @@ package struct RemedyCatalog {
     // No timer cures an overload, although one may hide it for the length of a run.
     let isOverloaded =
       plan.faults.isEmpty && outcome.runs[0].records.contains(where: \.isRequestOverload)
-    let goals = isOverloaded ? [.latency] : (targets + card.harms).flatMap(\.goals)
+    var goals = isOverloaded ? [.latency] : (targets + card.harms).flatMap(\.goals)
     let own = targets.flatMap { row in waits.filter { $0.row == row } }
     let timers: [Setting] = isOverloaded ? [.clientTimeout, .electionTimeout] : []
     func remedies(for waits: [RecordedWait], _ role: RecordedWait.Role) -> [[Remedy]] {
@@ -50,6 +51,7 @@ package struct RemedyCatalog {
     all +=
       (goals.contains(.api) ? otherPlacements : []) + (goals.contains(.latency) ? leaderMoves : [])
     all += remedies(for: own, .notable).compactMap(\.first)
+    if outcome.mostLeaderChanges != nil, !isOverloaded { goals.insert(.elections, at: 0) }
     // Few keys prevent a loss of data, and no recovery makes up for it.
     for goal in (goals.filter { $0 == .data } + goals).uniqued(by: \.self) {
       all += ScenarioSchema.tunableKeys.flatMap { self.remedies(at: $0.path, for: goal) }
@@ -92,11 +94,14 @@ package struct RemedyCatalog {
   {
     // The keys of the network are named without their section, so that they reach all links.
     let declared = ScenarioSchema.tunableKeys.first { [key, "network.\(key)"].contains($0.path) }
-    guard let field = declared?.field, canSet(key) else { return [] }
+    guard let field = declared?.field else { return [] }
     return field.tunings.filter { goal.map($0.goals.contains) ?? true }.compactMap { tuning in
-      if plan.federation?.preset?.allows(tuning, at: key) == false { return nil }
-      let companionKey = tuning.companion?.prefix { $0 != "=" }
-      if let companionKey, !canSet(String(companionKey)) { return nil }
+      guard canSet(key, to: tuning.literal) else { return nil }
+      if let companion = tuning.companion?.split(separator: "=").map(String.init),
+        !canSet(companion[0], to: companion[1])
+      {
+        return nil
+      }
       let changes = (services ?? owners(of: key)).map { service in
         [tuning.companion, "\(key)=\(value(of: key, tuning, in: service))"]
           .compactMap { $0.map { path($0, of: service) } }
@@ -104,16 +109,28 @@ package struct RemedyCatalog {
       guard let last = changes.last else {
         return key == Setting.electionTimeout.rawValue ? scalingBothTimers(tuning) : nil
       }
-      return Remedy(changes, field: words(for: last, field, tuning), risk: tuning.risk)
+      let realName = realSetting(of: key, tuning.literal)?.name
+      return Remedy(changes, field: realName ?? words(for: last, field, tuning), risk: tuning.risk)
     }
   }
 
-  /// Returns whether an operator can change `key`. Under a preset, that needs a setting of the real
-  /// system, unless the scenario itself has departed from that system by setting the key.
-  private func canSet(_ key: String) -> Bool {
-    guard key.hasPrefix("federation."), let preset = plan.federation?.preset else { return true }
-    let written = key.split(separator: ".").reduce(document) { $0?[String($1)] }
-    return written != nil || preset.hasSetting(at: key)
+  /// Returns the setting of the preset's real system that gives `key` this `value`.
+  private func realSetting(of key: String, _ value: String) -> RealSetting? {
+    plan.federation?.preset?.realSettings?.first {
+      $0.key.rawValue == key && $0.value ?? value == value
+    }
+  }
+
+  /// Returns whether an operator can set `key` to `value`. Under a preset, that needs a setting of
+  /// the real system, unless the scenario itself sets a key that the system does not have.
+  private func canSet(_ key: String, to value: String) -> Bool {
+    guard key.hasPrefix("federation."), let real = plan.federation?.preset?.realSettings else {
+      return true
+    }
+    if real.contains(where: { $0.key.rawValue == key }) {
+      return realSetting(of: key, value) != nil
+    }
+    return key.split(separator: ".").reduce(document) { $0?[String($1)] } != nil
   }
 
   /// Returns the election timeout of `tuning` with a heartbeat of a tenth, as in etcd's defaults.
@@ -176,23 +193,15 @@ package struct RemedyCatalog {
     return key.replacing("services.*", with: owner).replacing(/^groups/, with: etcd)
   }
 
-  /// Returns what to set in the real system for the value `change` of `--set`.
+  /// Returns the words for the value `change` of `--set`, for which no preset has a name.
   private func words(for change: String, _ field: SchemaField, _ tuning: Tuning) -> String {
     if change == "gitops.wave=1", tuning.companion == nil, plan.gitOps?.settings.isCentral == true {
-      return "ApplicationSet \(Upstream.syncStrategy): RollingSync, and "
-        + "\(Upstream.progressiveSyncs) on its controller"
+      return Upstream.rollingSync
     }
     if change == "federation.endpointChoice=ambassador" {
       return "\(tuning.words); in Istio, \(Upstream.istioFailover)"
     }
-    let isKarmada = outcome.settings[.federationPreset]?.hasPrefix("karmada") == true
-    if isKarmada,
-      let delay = change.wholeMatch(of: /federation.evictAfter=(\d+)s/).flatMap({ Int($0.1) })
-    {
-      return Upstream.karmadaFailover(after: delay)
-    }
-    return tuning.words.isEmpty || isKarmada && field.flag.hasPrefix("karmada")
-      ? field.flag : tuning.words
+    return tuning.words.isEmpty ? field.flag : tuning.words
   }
 }
 

@@ -115,7 +115,7 @@ final class SynchronizationReportTests: XCTestCase {
         """
       let stage = Stage(input: text, simulator: .fastest)
       XCTAssertEqual(stage.runFastest("run", "-", "--advise", "--format", "json"), .done)
-      XCTAssertEqual(stage.printed.contains("endpointChoice=nearest"), canChoose, preset)
+      XCTAssertEqual(stage.printed.contains("endpointChoice=locality"), canChoose, preset)
     }
   }
 

@@ -1,6 +1,8 @@
+import FedsimAdvice
 import FedsimControllers
 import FedsimFederation
 import FedsimPlans
+import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 
@@ -23,13 +25,22 @@ struct FederationPresetTable {
     ]
     let remarks =
       preset.usageNotes.map { ($0.rawValue, $1) } + preset.mechanics.map { ($0.key, $0.value) }
-      + ends
+      + realSettings + ends
     return Listing(
       ["constant", "value", "system", "source"],
       [head, [FederationConstant.evidence.rawValue, evidence.kind, system, evidence.source]] + rows
         + remarks.map { [$0, $1, system, ""] },
       textColumns: [0, 1, 3],
       notes: Set(files.values + remarks.map(\.1) + [evidence.source]).subtracting(["not measured"]))
+  }
+
+  /// The settings that `--advise` tries, under the names that the real system gives them.
+  private var realSettings: [(String, String)] {
+    (preset.realSettings ?? []).compactMap { setting in
+      let key = setting.key.rawValue.trimmingPrefix("federation.")
+      let label = "to set \(key)" + (setting.value.map { "=" + $0 } ?? "")
+      return setting.name.map { (label, $0) }
+    }
   }
 
   /// The text of the source column for a setting that has no source file.

@@ -126,7 +126,7 @@ extension ScenarioSchema {
         "localFirst", for: .calls, .callLatency, as: "calls to local endpoints while there are any"
       )
       .tuned(
-        "nearest", for: .calls, .callLatency, as: "calls to the nearest cluster with endpoints"),
+        "nearest", "locality", for: .calls, .callLatency, as: "calls to the nearest endpoints"),
       Key.stored(
         "staleEndpoints", \.staleEndpoints, .choice(), fallback: defaultTextUnlessPreset(),
         "What happens to the service endpoints of an unreachable cluster. `keep` leaves them in "

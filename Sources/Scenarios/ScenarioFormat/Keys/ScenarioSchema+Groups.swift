@@ -99,14 +99,15 @@ extension ScenarioSchema {
           + "`raft_multiplier`. That does not change the default of `requestTimeout`."
       )
       .tuned("1s", "500ms", for: .api, risk: "A slow disk or link then causes elections.")
-      .tuned("5s", times: 4, for: .api, risk: "A dead leader is then replaced later."),
+      .tuned("5s", times: 4, for: .api, .elections, risk: lateFailover)
+      .tuned("10s", times: 10, for: .elections, risk: lateFailover),
       Key.stored(
         "preVote", \.preVote, .boolean, fallback: "{default}, or false for etcd 3.4",
         flag: "etcd --pre-vote",
         "Whether a member checks that it could win an election before it increments its term (Raft "
           + "pre-vote)."
       )
-      .tuned("true", for: .api),
+      .tuned("true", for: .api, .elections),
       Key.stored(
         "readRetryReusesContext", \.readRetryReusesContext, .boolean,
         fallback: "true for etcd releases before 3.4.42, 3.5.28 and 3.6.9, otherwise false",

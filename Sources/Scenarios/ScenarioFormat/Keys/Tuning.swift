@@ -7,10 +7,11 @@ package struct Tuning: Sendable {
   /// What a change can improve.
   package enum Goal: Sendable {
     case calls, callLatency, data, pods, healthyNodes, api, latency, deployments, badVersions, lag
+    case elections
   }
 
   /// The value as `--set` takes it.
-  let literal: String
+  package let literal: String
   /// The factor by which the current value is multiplied instead, if that is a known quantity.
   let factor: Double?
   /// The harms for which it is tried even if the run has recorded no wait for its key.
@@ -89,5 +90,6 @@ extension ScenarioSchema {
   static let moreAPILoad: String = "It puts more load on the API servers."
   static let moreNodes: String = "The pods need more nodes."
   static let earlyEviction: String = "A short partition then evicts healthy pods."
+  static let lateFailover: String = "A dead leader is then replaced later."
   static let unevenLoad: String = "The load on the pods becomes uneven."
 }

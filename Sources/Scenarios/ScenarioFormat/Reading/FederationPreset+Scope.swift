@@ -2,7 +2,7 @@ import FedsimFederation
 import FedsimPlans
 import FedsimResults
 
-// What each real system copies, and which of fedsim's settings it has.
+// What each real system copies.
 extension FederationPreset {
   /// The objects that a real system takes to other clusters.
   package struct Scope: Sendable {
@@ -35,47 +35,6 @@ extension FederationPreset {
         kinds: Self.serviceKinds + [.configMap])
     case .makeMirror: Scope(text: "every key under its prefix, including Secrets")
     }
-  }
-
-  /// The keys of `federation` for which the real system has a setting; nil without a real system.
-  private var realSettings: [Setting]? {
-    // client-go reads the timers of its connections from HTTP2_READ_IDLE_TIMEOUT_SECONDS and
-    // HTTP2_PING_TIMEOUT_SECONDS.
-    let client: [Setting] = [.streamDeadAfter]
-    let limits: [Setting] = client + [.hubCalls, .hubWrites, .agentWrites]
-    let waves: [Setting] = [.hubWave, .soak]
-    // A hub that discovers no services leaves these to a mesh of the operator's choice.
-    let mesh: [Setting] = [.endpointChoice, .staleEndpoints, .nameTTL]
-    switch self {
-    case .karmadaPush, .karmadaPull, .karmada111, .karmada111Operator:
-      return limits + waves + [.hubWorkers, .evictAfter, .retryBackoff, .electAtHub, .nameTTL]
-    case .ocm: return limits + waves + mesh + [.evictAfter, .reportEvery]
-    case .clusternet: return client + [.hubWorkers, .hubWrites, .agentWrites, .nameTTL]
-    case .kubefed: return client + mesh + [.hubWorkers, .hubWrites, .evictAfter]
-    case .federationV1: return [.hubWrites]
-    case .argocd: return limits + waves + mesh + [.hubWorkers, .retryBackoff]
-    case .fleet: return client + waves + mesh + [.hubWorkers]
-    case .lighthouse: return client + [.nameTTL]
-    case .clustermesh: return [.exports, .hubWrites, .streamDeadAfter, .endpointChoice, .nameTTL]
-    case .linkerd: return client + [.nameTTL]
-    case .istio: return client + [.endpointChoice, .nameTTL]
-    case .consulPeering, .consulWAN: return [.nameTTL]
-    case .nomad, .serf: return []
-    case .makeMirror: return [.batchLimit, .streamDeadAfter, .mirrorBeside, .restartAfter]
-    case .fedsim: return nil
-    }
-  }
-
-  /// Returns whether the real system has a setting for the key of `federation` at `path`.
-  package func hasSetting(at path: String) -> Bool {
-    realSettings?.contains { $0.rawValue == path } ?? true
-  }
-
-  /// Returns whether the real system has the value that `tuning` gives to the key at `path`.
-  package func allows(_ tuning: Tuning, at path: String) -> Bool {
-    guard self == .clustermesh, path == Setting.endpointChoice.rawValue else { return true }
-    // A Cilium service's affinity is local, remote or none. It cannot prefer the nearest cluster.
-    return [EndpointChoice.localFirst, .all].contains { $0.rawValue == tuning.literal }
   }
 }
 
