@@ -18,8 +18,9 @@ from testbed.record import Record
 from testbed.run import BOOT_LIMIT
 from testbed.tools import search_path
 
-# The sandbox ends with this process, even if that is killed.
-ENTER = "setpriv --pdeathsig KILL unshare --net --mount --pid --kill-child".split()
+# The sandbox ends with this process, even if that is killed. It needs its own /proc, in which etcd
+# finds the start time of its process.
+ENTER = "setpriv --pdeathsig KILL unshare --net --mount-proc --pid --kill-child".split()
 
 
 def require_root() -> None:
