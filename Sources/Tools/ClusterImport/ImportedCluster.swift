@@ -9,6 +9,7 @@ struct ImportedCluster {
   let load: LoadEstimate
   let etcd: EtcdSettings
   let components: ComponentSettings
+  let leaderChanges: LeaderChanges?
 
   /// The number of workers that a cluster without a node list gets.
   static let assumedWorkers: Int = 6
@@ -23,6 +24,7 @@ struct ImportedCluster {
     layout = try SiteLayout(inventory, members, assignments: assignments, after: earlier)
     load = LoadEstimate(members, interval: interval.map { Double($0) / 1e9 })
     etcd = EtcdSettings(inventory, members, layout)
+    leaderChanges = LeaderChanges(members.latestScrapes, electionTimeout: etcd.electionTimeout)
     let zones = Dictionary(grouping: inventory.nodes) { [$0.region, $0.zone] }
     components = ComponentSettings(
       etcd.flags, inventory, members: members.members.count,
@@ -34,6 +36,9 @@ struct ImportedCluster {
     members.members.contains { $0.isKnown(as: key) }
       || inventory.nodes.contains { $0.region == key }
   }
+
+  /// Whether the leader changes more often than maintenance explains.
+  var hasStalls: Bool { leaderChanges.map { $0.cause != .maintenance } ?? false }
 
   /// Whether the nodes have labels for their places. The nodes of a cloud always do, even if a
   /// table does not show them.

@@ -44,7 +44,7 @@ extension ImportedScenario {
       (
         layout.hasUnplacedMembers && Set(layout.memberRegions).count > 1,
         "name the region of each member in the order of their names; for your own sites, put the "
-          + "result of a ping in \"links\" instead",
+          + "result of a ping in \"links\" or in a --matrix instead",
         named
       ),
       (

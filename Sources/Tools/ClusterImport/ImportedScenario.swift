@@ -10,6 +10,9 @@ package struct ImportedScenario {
     package let mean: Int64?
   }
 
+  /// Returns the seconds of a round trip between two regions with these names, if it is known.
+  package typealias MeasuredRoundTrip = (String, String) -> Double?
+
   /// At least one.
   let clusters: [ImportedCluster]
   let regions: [SiteLayout.Region]
@@ -20,9 +23,11 @@ package struct ImportedScenario {
   /// - Parameters:
   ///   - assignments: The regions that the user has named.
   ///   - interval: The nanoseconds between two scrapes of a member, if the user has given them.
-  package init(_ input: ImportInput, assignments: [RegionAssignment], interval: Int64?)
-    throws(ImportError)
-  {
+  ///   - matrix: The round trips that the user has measured.
+  package init(
+    _ input: ImportInput, assignments: [RegionAssignment], interval: Int64?,
+    matrix: MeasuredRoundTrip? = nil
+  ) throws(ImportError) {
     if let refusal = input.refusal { throw refusal }
     let inventories = try ClusterInventory.all(in: input)
     let bare = assignments.filter { $0.key == nil }
@@ -45,13 +50,19 @@ package struct ImportedScenario {
           + "region label of a node.")
     }
     (self.clusters, regions) = (clusters, clusters[clusters.count - 1].layout.regions)
-    links = LinkEstimate.all(between: regions, clusters)
+    links = LinkEstimate.all(between: regions, clusters, matrix: matrix ?? { _, _ in nil })
     application = Application(clusters)
     let lacksSecondScrape = interval != nil && !clusters.contains(where: \.load.isRecent)
-    inputWarnings =
-      input.warnings
-      + (lacksSecondScrape
-        ? ["--interval has no effect without two scrapes of the same running member"] : [])
+    var warnings = input.warnings
+    if lacksSecondScrape {
+      warnings.append("--interval has no effect without two scrapes of the same running member")
+    }
+    if matrix != nil, !links.contains(where: { $0.origin == LinkEstimate.matrixOrigin }) {
+      warnings.append(
+        "--matrix has no round trip between the regions \(regions.map(\.name).listed); name them "
+          + "with --regions, and put 'site-' before the matrix's own names")
+    }
+    inputWarnings = warnings
   }
 
   var first: ImportedCluster { clusters[0] }
@@ -94,7 +105,12 @@ package struct ImportedScenario {
 
   /// Whether a round trip between members is known only within a range.
   package var hasUncertainRoundTrips: Bool {
-    links.contains { !$0.isDefault && joinsMembers($0) }
+    links.contains { $0.isUncertain && joinsMembers($0) }
+  }
+
+  /// Whether stalls hide how short a round trip between members is.
+  package var hasOnlyUpperBounds: Bool {
+    links.contains { $0.roundTrip.isInflated && joinsMembers($0) }
   }
 
   func joinsMembers(_ link: LinkEstimate) -> Bool {
@@ -122,16 +138,10 @@ package struct ImportedScenario {
 
   /// Everything that the user should check.
   package var warnings: [String] {
-    let contradictions = links.compactMap { link in
-      link.contradicted.map { published in
-        let (a, b) = (regions[link.regions.0].name, regions[link.regions.1].name)
-        return "the scrapes put the round trip \(a == b ? "within \(a)" : "between \(a) and \(b)") "
-          + "at \(link.roundTrip.range.secondsText), but the catalog has \(published.secondsText); "
-          + "the scenario follows the scrapes, so check the region of each member"
-      }
-    }
+    let contradictions = links.compactMap { $0.warning(among: regions) }
     let own = clusters.enumerated().flatMap { index, cluster in
-      cluster.warnings.map { (clusters.count > 1 ? "cluster-\(index + 1): " : "") + $0 }
+      let all = cluster.warnings + [stallWarning(of: cluster)].compactMap(\.self)
+      return all.map { (clusters.count > 1 ? "cluster-\(index + 1): " : "") + $0 }
     }
     let all = inputWarnings.distinct
     let rest =

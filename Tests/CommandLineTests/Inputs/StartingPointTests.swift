@@ -13,6 +13,23 @@ final class StartingPointTests: XCTestCase {
     var writeMedians: [Double]
   }
 
+  func testTheCommandThatAnImportSuggestsComparesLeaderChanges() throws {
+    let programs = try Programs.release()
+    try withFolder { folder in
+      try write(",a,b,c\na,,9,16\nb,9,,21\nc,16,21,\n", to: "\(folder)/ping.csv")
+      let summary = try programs.run(
+        "fedsim import Benchmarks/import/longer-stalls/*.txt --regions site-a,site-b,site-c "
+          + "--matrix \(folder)/ping.csv -o \(folder)/a.yaml"
+      ).output
+      XCTAssert(
+        summary.contains(/\d+\ssimulated\sleader\schanges,\swhere\sthe\sobserved/), summary)
+      XCTAssert(try read("\(folder)/a.yaml").contains("[site-b, site-c], rtt: 21ms"))
+      let command = try XCTUnwrap(summary.firstMatch(of: /fedsim compare .*electionTimeout.*/))
+      let screen = try programs.run(command.output + " --seeds 1").output.replacing("\n", with: " ")
+      XCTAssert(screen.contains(/changes \d+ times in electionTimeout=1s, and never in/), screen)
+    }
+  }
+
   /// The files are the output of real clusters, whose clients measured the medians.
   func testImportedClustersHaveTheLatencyThatWasMeasured() throws {
     let programs = try Programs.release()

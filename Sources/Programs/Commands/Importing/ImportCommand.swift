@@ -33,7 +33,10 @@ struct ImportCommand: Subcommand {
         "One of the files below, a folder of them, or '-' for stdin. The content tells them apart.")
     ],
     count: 1...ImportLimit.files.maximum,
-    options: [regions.spec, interval.spec, ScenarioOutput.yaml.spec, ScenarioOutput.force.spec],
+    options: [
+      regions.spec, PlanningOptions.matrix.spec, interval.spec, ScenarioOutput.yaml.spec,
+      ScenarioOutput.force.spec,
+    ],
     examples: [
       "fedsim import path/to/nodes.json path/to/metrics-*.txt -o mine.yaml",
       "kubectl get nodes -o json | fedsim import - -o path/to/mine.json",
@@ -48,6 +51,7 @@ struct ImportCommand: Subcommand {
             "Databases", "The resources of CloudNativePG, Zalando's operator or Crunchy Data's"),
           .init("Leader", "etcdctl endpoint status --cluster, as JSON, a table or plain lines"),
           .init("Members", "etcdctl member list or endpoint health, in the same forms"),
+          .init("Talos", "talosctl etcd status or members"),
           .init("Scrapes", "curl -s http://127.0.0.1:2381/metrics, on each member"),
           .init("Flags", "/etc/kubernetes/manifests/*.yaml, or the programs' command lines"),
           .init("Settings", "The configuration of kubeadm, k3s, RKE2, Talos or the kubelet"),
@@ -59,6 +63,7 @@ struct ImportCommand: Subcommand {
   private let paths: [String]
   private let assignments: [RegionAssignment]
   private let interval: SimDuration?
+  private let matrixPath: String?
   private let output: ScenarioOutput
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
@@ -66,8 +71,9 @@ struct ImportCommand: Subcommand {
     paths = parsed.positional
     assignments = try parsed.joined(Self.regions) ?? []
     interval = try parsed.last(Self.interval)
+    matrixPath = try parsed.last(PlanningOptions.matrix)
     output = ScenarioOutput(parsed)
-    _ = try OutputPlan(parsed, paths: [], inputs: paths)
+    _ = try OutputPlan(parsed, paths: [], inputs: paths + [matrixPath].compactMap(\.self))
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
@@ -113,10 +119,29 @@ struct ImportCommand: Subcommand {
       let bytes = try InputFile.read(path, limit: .clusterOutput, in: context.terminal)
       try refusing { () throws(ImportError) in try input.read(bytes, name: name) }
     }
+    let matrix = try readMatrix(in: context)
     let scenario = try refusing { () throws(ImportError) in
-      try ImportedScenario(input, assignments: assignments, interval: interval?.nanoseconds)
+      try ImportedScenario(
+        input, assignments: assignments, interval: interval?.nanoseconds, matrix: matrix)
     }
     return (scenario, input.account)
+  }
+
+  /// Returns the round trips of `--matrix`, in which the name of an own site may lack "site-".
+  private func readMatrix(in context: CommandContext) throws(CommandFailure)
+    -> ImportedScenario.MeasuredRoundTrip?
+  {
+    guard let matrixPath else { return nil }
+    let map = SiteMap(matrix: try RoundTripMatrix.read(matrixPath, for: [], in: context))
+    func site(_ name: String) -> Site? {
+      map.site(named: name) ?? map.site(named: String(name.trimmingPrefix("site-")))
+    }
+    return { one, other in
+      guard let a = site(one), let b = site(other), let there = map.givenRoundTrip(from: a, to: b)
+      else { return nil }
+      let back = map.givenRoundTrip(from: b, to: a) ?? there
+      return Double((there + back).nanoseconds) / 2e9
+    }
   }
 
   /// Returns the files below `folder` that can hold manifests or the output of a command.

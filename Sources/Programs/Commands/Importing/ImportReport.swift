@@ -18,6 +18,8 @@ struct ImportReport {
   private let account: [String]
   /// The results of the estimated round trips and, if they are uncertain, of their two bounds.
   private var outcomes: [Outcome] = []
+  /// The leader changes in a run of the whole scenario; nil unless it has stalls.
+  private var simulatedChanges: Int64?
 
   /// `account` has a line for each file, which says what was read from it.
   init(_ cluster: ImportedScenario, account: [String], in context: CommandContext)
@@ -26,14 +28,18 @@ struct ImportReport {
     (self.cluster, self.account) = (cluster, account)
     guard cluster.hasOwnEtcd else { return }
     let bounds = cluster.hasUncertainRoundTrips ? ImportedScenario.Bound.allCases : [.estimate]
-    let plans = bounds.compactMap {
-      ScenarioReader.read(bytes: Array(cluster.probeScenario($0).utf8), name: "import.json").plan
+    let texts = bounds.map(cluster.probeScenario) + (cluster.hasStalls ? [cluster.text] : [])
+    let plans = texts.compactMap {
+      ScenarioReader.read(bytes: Array($0.utf8), name: "import.json").plan
     }
-    guard plans.count == bounds.count else { return }
+    guard plans.count == texts.count else { return }
     let (results, isInterrupted) = try SimulationRuns(plans, seeds: [1]).simulate(
       label: "import", noun: "runs", threads: SimulationOptions.defaultJobs, in: context)
     if isInterrupted { throw CommandFailure(.interrupted) }
     outcomes = zip(plans, results).map(context.simulator.outcome)
+    if cluster.hasStalls {
+      simulatedChanges = outcomes.removeLast().value(.leaderChanges, .value).merged
+    }
   }
 
   func text(in context: CommandContext) -> String {
@@ -68,7 +74,8 @@ struct ImportReport {
     if rows.count > 1 {
       let note =
         cluster.hasUncertainRoundTrips
-        ? "The round trips are uncertain, so expect the real median anywhere in the range. " : ""
+        ? "The round trips are uncertain, so expect the real median anywhere in the range, or "
+          + "below it if a link stalls. " : ""
       let source =
         rows[0].last == Self.observedMean
         ? "The observed latency is measured inside etcd."
@@ -78,6 +85,7 @@ struct ImportReport {
           + Listing(rows[0], Array(rows.dropFirst())).rendered(as: .text, width: width)
           + paragraph(note + source))
     }
+    parts += [leaderChanges(in: context, wrapping: paragraph)].compactMap(\.self)
     if let (reason, command) = cluster.advice {
       parts.append(paragraph("To improve it most, \(reason):") + "  \(command)\n")
     }
@@ -87,6 +95,17 @@ struct ImportReport {
           + nextCommands(path).map { "  \($0)\n" }.joined())
     }
     return parts.joined(separator: "\n")
+  }
+
+  /// Returns the observed and the simulated leader changes, and the command that compares timeouts.
+  private func leaderChanges(in context: CommandContext, wrapping paragraph: (String) -> String)
+    -> String?
+  {
+    guard let text = cluster.leaderChanges(simulated: simulatedChanges) else { return nil }
+    guard let variation = cluster.timeoutVariation else { return paragraph(text) }
+    let compare = shellCommand("fedsim compare", files: [context.options.outputPath ?? "FILE"])
+    return paragraph(text + " To see which election timeout helps:")
+      + "  \(compare) --vary \(variation)\n"
   }
 
   private func nextCommands(_ path: String) -> [String] {
@@ -118,9 +137,11 @@ struct ImportReport {
     guard let own = histograms.first, own.count > 0 else { return nil }
     let medians = histograms.compactMap { $0.value(of: .p50) }
     let (percent, time) = Self.tolerance
-    let range = PlainNumber.range(
-      (medians.min() ?? 0) * (100 - percent) / 100,
-      (medians.max() ?? 0) * (100 + percent) / 100 + time)
+    let highest = (medians.max() ?? 0) * (100 + percent) / 100 + time
+    let range =
+      cluster.hasOnlyUpperBounds
+      ? "up to " + PlainNumber.duration(highest)
+      : PlainNumber.range((medians.min() ?? 0) * (100 - percent) / 100, highest)
     let observed = cluster.observation(of: type, in: region)
     return [
       "\(type.rawValue), \(region ?? "all")", PlainNumber.duration(medians[0]),

@@ -42,31 +42,12 @@ extension PlanningOptions {
   }
 
   private func readRoundTripMatrix(beside current: Plan?, in context: CommandContext)
-    throws(CommandFailure)
-    -> RoundTripMatrix?
+    throws(CommandFailure) -> RoundTripMatrix?
   {
     guard let matrixPath else { return nil }
-    let file = try InputFile.read(matrixPath, limit: .matrix, in: context.terminal)
     let named =
       (users?.map(\.name) ?? []) + (candidates ?? []) + (current?.regions.map(\.name) ?? [])
-    var spelling = RegionSpelling(
-      full: { named.contains($0) ? $0 : RegionCatalogue.builtIn.region(inHeading: $0)?.name ?? $0 },
-      nearest: { nearestName(to: $0, among: $1) })
-    let used = Set(named.map { Site(named: $0.lowercased()) })
-    spelling.isUsed = { used.contains(Site(named: $0.lowercased())) }
-    do throws(RoundTripMatrixError) {
-      let matrix = try RoundTripMatrix(
-        csv: FileText(matrix: file).bytes,
-        spelling: spelling)
-      if let doubt = matrix.plausibilityWarning {
-        context.warn("\(matrixPath): \(doubt.message) (\(doubt.help))")
-      }
-      return matrix
-    } catch {
-      throw CommandFailure(
-        .badInput, "'\(matrixPath)' is not a valid matrix of round-trip times:",
-        details: error.problems.map { "\(matrixPath):\($0)" })
-    }
+    return try RoundTripMatrix.read(matrixPath, for: named, in: context)
   }
 
   /// Returns the candidate sites for etcd members: those with known round-trip times to the users

@@ -9,6 +9,8 @@ struct EtcdSettings {
   private(set) var values: [CommentedValue] = []
   /// The settings, of which these keys have taken their share.
   private(set) var flags: SettingReader
+  /// In seconds.
+  private(set) var electionTimeout: Double = 1
 
   init(_ inventory: ClusterInventory, _ list: MemberList, _ layout: SiteLayout) {
     flags = SettingReader(inventory.configuration)
@@ -70,7 +72,7 @@ struct EtcdSettings {
 
   private mutating func addVersion(_ inventory: ClusterInventory, _ scrapes: [MetricsScrape]) {
     let reported =
-      inventory.membership.members.compactMap(\.version)
+      inventory.membership.members.compactMap(\.version).filter { !$0.isEmpty }
       + scrapes.flatMap { $0.values(of: "server_version", in: "etcd_server_version") }
     let found = (reported.isEmpty ? [flags.configuration.etcdVersion ?? ""] : reported).compactMap {
       text in
@@ -110,6 +112,7 @@ struct EtcdSettings {
       for name in names { flags.ignore(.etcd, name, because: "etcd would refuse these timers") }
       given = [nil, nil]
     }
+    electionTimeout = Double(given[1] ?? standard[1]) / 1_000
     let configuration = flags.configuration
     let isWhole =
       configuration.wholeCommands.contains(.etcd) && configuration[.etcd, "config-file"] == nil

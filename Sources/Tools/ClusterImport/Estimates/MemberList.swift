@@ -149,13 +149,8 @@ struct MemberList {
         "the member list lacks a member that the other input names, so it is incomplete or older"
       ),
     ]
-    let unstable = latestScrapes.filter { $0.leaderChanges != nil }.max {
-      $0.total(MetricsScrape.leaderChangeCount) ?? 0 < $1.total(MetricsScrape.leaderChangeCount)
-        ?? 0
-    }
     let gaps = gapsInNumbers(of: known.members.compactMap(\.name), noun: "members")
     return (doubts + doubtsAboutScrapes).filter(\.0).map(\.1) + gaps
-      + [unstable?.leaderChanges].compactMap(\.self)
   }
 
   /// The warnings about incomplete scrapes, each with whether it applies.
@@ -273,6 +268,8 @@ extension ListedMember {
 struct RoundTripEstimate {
   var value: Double
   var range: ClosedRange<Double>
+  /// Whether stalls have lengthened the samples, so that they give only an upper bound.
+  var isInflated: Bool = false
 }
 
 extension RoundTripEstimate {
@@ -289,5 +286,12 @@ extension RoundTripEstimate {
     }
     let (middle, upper) = (quantile(0.25), quantile(0.4))
     self.init(value: middle.value, range: middle.range.lowerBound...upper.range.upperBound)
+    // The average is never below an eighth of the round trip, which is the weight of one probe.
+    let lowest = histogram.buckets.first { $0.cumulative > histogram.zeros }
+    if let bound = lowest.map({ $0.range.upperBound * 8 }), bound < range.lowerBound,
+      lowest?.range.lowerBound != 0
+    {
+      (value, range, isInflated) = (bound, 0...bound, true)
+    }
   }
 }

@@ -6,6 +6,12 @@ struct BucketHistogram {
     let cumulative: Double
   }
 
+  /// The samples of one bucket.
+  struct Samples {
+    let atLeast: Double
+    let count: Double
+  }
+
   /// The assumed end of the last bucket, which has none: twice etcd's highest bound for disks.
   static let longest: Double = 16.384
 
@@ -50,6 +56,13 @@ struct BucketHistogram {
     guard buckets.count > 1, buckets[0].range.upperBound <= 0.000_1 else { return 0 }
     let lowest = buckets[0].cumulative
     return sum == 0 || lowest < count && buckets[1].cumulative == lowest ? lowest : 0
+  }
+
+  /// Returns the samples of the occupied buckets that begin at `seconds` or above.
+  func samples(from seconds: Double) -> [Samples] {
+    zip(buckets, buckets.dropFirst()).map { below, bucket in
+      Samples(atLeast: bucket.range.lowerBound, count: bucket.cumulative - below.cumulative)
+    }.filter { $0.atLeast >= seconds && $0.count > 0 }
   }
 
   var mean: Double? { sum.map { min(Self.longest, $0 / count) } }

@@ -35,7 +35,8 @@ struct ListedMember {
   var endpoint: String?
   /// Whether `endpoint status` has failed for that URL, so that no entry of the status has it.
   var lacksStatus: Bool = false
-  /// What the member reports in an endpoint status; nil if it has no entry there.
+  /// What the member reports in an endpoint status; nil if it has no entry there. Older
+  /// releases of Talos print no version, which is then empty.
   var version: String?
   var term: Double = 0
   var leader: EtcdID?

@@ -42,19 +42,6 @@ extension MetricsScrape {
     return problems
   }
 
-  /// The warning for a member that has seen more than three leaders, and more than one a day.
-  var leaderChanges: String? {
-    guard let changes = total(Self.leaderChangeCount), changes > 3,
-      changes > (estimatedSeconds ?? 0) / 86_400
-    else { return nil }
-    let period = estimatedSeconds.map {
-      $0 < 86_400 ? "in \(($0 / 3_600).fixed(1)) hours" : "in \(($0 / 86_400).fixed(1)) days"
-    }
-    return "a member has seen \(Int(min(changes, 1e15)).grouped) leader changes "
-      + "\(period ?? "since it started"), which points to stalls of a disk or the network that the "
-      + "scenario may lack"
-  }
-
   /// The warnings for histograms whose bounds do not double from etcd's first to its last.
   private var damagedHistograms: [String] {
     let trips = Dictionary(grouping: self[Self.roundTrip + "_bucket"]) { $0.labels["To"] ?? "" }

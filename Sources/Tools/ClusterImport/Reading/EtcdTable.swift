@@ -1,6 +1,6 @@
 /// A line of `etcdctl member list`, `endpoint status` or `endpoint health`, in the table or the
-/// simple form. Columns differ between releases and headers get lost, so the values tell them
-/// apart.
+/// simple form, or of `talosctl etcd`. Columns differ between releases and headers get lost, so the
+/// values tell them apart.
 struct EtcdRow {
   enum Content {
     case border, header
@@ -28,13 +28,14 @@ struct EtcdRow {
       line.utf8.count < 1_000 ? line.split(whereSeparator: \.isWhitespace).map(String.init) : []
     if hasBorders && ["ENDPOINT", "ID"].contains(cells.first) && cells.count > 3
       || words.starts(with: ["NODE", "ID", "HOSTNAME"])
+      || words.starts(with: ["NODE", "MEMBER", "DB"])
     {
       content = .header
     } else if let member = Self.member(cells) ?? Self.memberOfVersion2(line)
       ?? Self.memberOfTalos(words)
     {
       content = .entry(.memberList, member)
-    } else if let member = Self.status(cells) {
+    } else if let member = Self.status(cells) ?? Self.statusOfTalos(words) {
       content = .entry(.status, member)
     } else if let member = Self.health(cells, line: line) {
       content = .entry(.health, member)
@@ -62,6 +63,21 @@ struct EtcdRow {
   private static func memberOfTalos(_ words: [String]) -> ListedMember? {
     guard words.count == 6, words[3].contains("://"), Bool(words[5]) != nil else { return nil }
     return member([words[1], "started"] + words[2...])
+  }
+
+  /// Reads NODE, MEMBER, DB SIZE, IN USE, LEADER, RAFT INDEX, RAFT TERM, RAFT APPLIED INDEX and
+  /// LEARNER of `talosctl etcd status`, and the PROTOCOL that newer releases add.
+  private static func statusOfTalos(_ words: [String]) -> ListedMember? {
+    guard words.count >= 12, words[6].hasSuffix("%)"), let id = EtcdID(hexadecimal: words[1]),
+      let term = UInt64(words[9]), let isLearner = Bool(words[11])
+    else { return nil }
+    var member = ListedMember(id: id)
+    member.addHost(of: words[0])
+    (member.term, member.isLearner) = (Double(term), isLearner)
+    member.version = words.dropFirst(12).first { $0.wholeMatch(of: /\d+\.\d+\.\d+/) != nil } ?? ""
+    member.leader = EtcdID(hexadecimal: words[7])
+    member.isLeader = member.leader == id
+    return member
   }
 
   /// Reads "ID: name=NAME peerURLs=URLS clientURLs=URLS isLeader=BOOL".

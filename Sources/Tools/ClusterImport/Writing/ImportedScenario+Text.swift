@@ -37,11 +37,15 @@ extension ImportedScenario {
     let head = [
       CommentedValue("format", .string(ScenarioSchema.format)),
       CommentedValue("title", clusters.count > 1 ? "Imported clusters" : "An imported cluster"),
+      stalls.map { CommentedValue("question", .string($0.question)) },
     ]
-    let body: [CommentedValue?] =
-      first.inventory.isKubernetes
-      ? kubernetes : [CommentedValue("duration", "60s"), first.etcdGroup, list(of: first.loads())]
-    return CommentedValue(nil, object: head + network(.estimate) + body)
+    let isKubernetes = first.inventory.isKubernetes
+    // A Kubernetes scenario has a default for its duration.
+    let seconds = stalls?.duration ?? (isKubernetes ? nil : 60)
+    let duration = seconds.map { CommentedValue("duration", .string("\(Int($0))s")) }
+    let body = isKubernetes ? kubernetes : [first.etcdGroup, list(of: first.loads())]
+    let faults = stalls?.faults(at: placesOfStalls)
+    return CommentedValue(nil, object: head + network(.estimate) + [duration] + body + [faults])
   }
 
   private var kubernetes: [CommentedValue?] {
