@@ -38,7 +38,7 @@ struct FederationPresetTable {
   private var realSettings: [(String, String)] {
     (preset.realSettings ?? []).compactMap { setting in
       let key = setting.key.rawValue.trimmingPrefix("federation.")
-      let label = "to set \(key)" + (setting.value.map { "=" + $0 } ?? "")
+      let label = "set \(key)" + (setting.value.map { "=" + $0 } ?? "")
       return setting.name.map { (label, $0) }
     }
   }
