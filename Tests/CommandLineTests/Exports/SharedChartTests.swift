@@ -10,7 +10,7 @@ import XCTest
 /// The forms in which a chart leaves the terminal: SVG and Markdown.
 final class SharedChartTests: XCTestCase {
   private let run = ["run", "builtin:three-regions"] + SharedChartTests.brief
-  private static let brief = ["--set", "duration=13s", "--seeds", "1"]
+  private static let brief = ["--set", "duration=3s", "--set", "warmup=1s", "--seeds", "1"]
 
   private func output(_ words: [String]) -> String {
     let stage = Stage(simulator: .experiments)
