@@ -136,6 +136,12 @@ final class StallImportTests: XCTestCase {
     }
     try assertValues(importing(spread), ["links.0.rtt": "25.6ms"])
     XCTAssertNil(try tree(importing(spread, regions: regions).text)["links"])
+
+    // One such sample may be an accident.
+    let outlier = scrapes(changes: 2).map {
+      $0.replacing(/(round_trip.*le="0.0(?:032|064|128|256|512)"\}) 0/) { "\($0.1) 1" }
+    }
+    XCTAssertFalse(try importing(outlier).hasOnlyUpperBounds)
   }
 
   func testAMatrixWinsOverTheScrapes() throws {

@@ -72,10 +72,6 @@ struct ImportReport {
     }
     let rows = rows
     if rows.count > 1 {
-      let note =
-        cluster.hasUncertainRoundTrips
-        ? "The round trips are uncertain, so expect the real median anywhere in the range, or "
-          + "below it if a link stalls. " : ""
       let source =
         rows[0].last == Self.observedMean
         ? "The observed latency is measured inside etcd."
@@ -83,7 +79,7 @@ struct ImportReport {
       parts.append(
         "Simulated median latency of etcd for clients next to its members:\n"
           + Listing(rows[0], Array(rows.dropFirst())).rendered(as: .text, width: width)
-          + paragraph(note + source))
+          + paragraph(uncertainty + source))
     }
     parts += [leaderChanges(in: context, wrapping: paragraph)].compactMap(\.self)
     if let (reason, command) = cluster.advice {
@@ -95,6 +91,17 @@ struct ImportReport {
           + nextCommands(path).map { "  \($0)\n" }.joined())
     }
     return parts.joined(separator: "\n")
+  }
+
+  /// The sentences on how far the round trips can be trusted; empty if they are known.
+  private var uncertainty: String {
+    if cluster.hasOnlyUpperBounds {
+      return "Stalls seem to lengthen etcd's samples, so the round trips are only upper bounds. "
+        + "Measure them with ping, and give the results with --matrix. "
+    }
+    guard cluster.hasUncertainRoundTrips else { return "" }
+    return "The round trips are uncertain, so expect the real median anywhere in the range, or "
+      + "below it if a link stalls. "
   }
 
   /// Returns the observed and the simulated leader changes, and the command that compares timeouts.

@@ -287,7 +287,8 @@ extension RoundTripEstimate {
     let (middle, upper) = (quantile(0.25), quantile(0.4))
     self.init(value: middle.value, range: middle.range.lowerBound...upper.range.upperBound)
     // The average is never below an eighth of the round trip, which is the weight of one probe.
-    let lowest = histogram.buckets.first { $0.cumulative > histogram.zeros }
+    // Each prober has such a first sample, so a single low one proves nothing.
+    let lowest = histogram.buckets.first { $0.cumulative >= histogram.zeros + 2 }
     if let bound = lowest.map({ $0.range.upperBound * 8 }), bound < range.lowerBound,
       lowest?.range.lowerBound != 0
     {
