@@ -67,7 +67,7 @@ package struct ComparisonFindings {
     if isDearer { rows.append(.cost) }
     rows += ranking.localPrices
     return rows.distinct.map { row in
-      (row, ranking.winners.first { !table.best(in: row).contains($0) } ?? winner)
+      (row, ranking.winners.first { table.isBehind($0, in: row) } ?? winner)
     }
   }
 

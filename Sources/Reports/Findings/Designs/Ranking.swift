@@ -53,6 +53,7 @@ package struct Ranking {
       }
     }
     guard !leads.isEmpty else { return }
+    prices.removeAll { row in !remaining.contains { table.isBehind($0, in: row) } }
     (winners, isTradeOff) = (remaining, !prices.isEmpty)
     addPricesOfPeriods(in: table)
     localOutage = table.localOutage(of: winners[0]).flatMap { prices.contains($0.row) ? nil : $0 }
@@ -88,9 +89,8 @@ package struct Ranking {
       guard let period = row.measured?.period,
         !prices.contains(where: { $0.measured?.period == period })
       else { continue }
-      let best = table.best(in: row)
-      let isBehind = winners.contains { !best.contains($0) && table.cards[$0][row]?.value != nil }
-      if !best.isEmpty, isBehind { prices.append(row) }
+      let measured = winners.filter { table.cards[$0][row]?.value != nil }
+      if measured.contains(where: { table.isBehind($0, in: row) }) { prices.append(row) }
     }
   }
 }

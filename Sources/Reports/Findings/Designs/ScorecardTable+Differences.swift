@@ -166,16 +166,28 @@ extension ScorecardTable {
     return candidates[figures.firstIndex(of: figures.reduce(nil, ScoreFigure.worse)) ?? 0]
   }
 
+  /// Returns whether `design` is clearly behind the best designs in `row`, for the same clients in
+  /// the same period. A design that is only left out of the ranking of a latency is not.
+  func isBehind(_ design: Int, in row: ScoreRow) -> Bool {
+    let leaders = best(in: row)
+    guard !leaders.isEmpty, !leaders.contains(design) else { return false }
+    guard let (own, lowest, _) = contrast(in: row, of: design) else {
+      return row.measured?.quantity.isRequest != true
+    }
+    return row.isClearlyWorse(own.bound, than: lowest.bound)
+  }
+
   /// Returns a figure of `design` in a derived row, and that of the same clients in the best
   /// design, which is `rival`. The clients are those who lose most by `design`.
   package func contrast(in row: ScoreRow, of design: Int) -> (
     own: ScoreFigure, best: ScoreFigure, rival: Int
   )? {
     let leaders = best(in: row)
-    if leaders.isEmpty || leaders.contains(design) {
+    var largestLocalLoss: (ScoreFigure, ScoreFigure, Int)? {
       let loss = localLosses(of: design, in: row).max { $0.severity < $1.severity }
       return loss.map { ($0.own, $0.best, $0.rival) }
     }
+    if leaders.isEmpty || leaders.contains(design) { return largestLocalLoss }
     guard let quantity = row.measured?.quantity, let worst = cards[design][row],
       let rival = leaders.min(by: { cards[$0][row]?.value ?? 0 < cards[$1][row]?.value ?? 0 }),
       let lowest = cards[rival][row]
@@ -196,6 +208,6 @@ extension ScorecardTable {
       (pair.own.value ?? 0) &- (pair.best.value ?? .max)
     }
     let largest = all.filter { excess($0) > 0 }.max { excess($0) < excess($1) }
-    return largest.map { ($0.own, $0.best, rival) }
+    return largest.map { ($0.own, $0.best, rival) } ?? largestLocalLoss
   }
 }

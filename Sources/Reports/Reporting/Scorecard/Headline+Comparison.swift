@@ -127,11 +127,22 @@ extension Headline {
       let isRequired = found.isEmpty || isFirstOfPeriod
       let rival = names.count > 2 ? compared.rival(of: payer, in: row) : nil
       let start = rival.map { "against \(names[$0]), \(opening)" } ?? opening
-      found.append(finding(row, payer, start, need: isRequired ? .required : .optional))
+      var line = price(row, payer, start)
+      line.need = isRequired ? .required : .optional
+      found.append(line)
       periods.append(row.measured?.period)
     }
     for index in found.indices { found[index].isPrice = true }
     return found
+  }
+
+  /// Returns the sentence on what `design` gives up in `row`. It has the rival's figure even if the
+  /// worst period of that row has no latency, because its requests get no answer.
+  private func price(_ row: ScoreRow, _ design: Int, _ opening: String) -> VerdictLine {
+    guard let contrast = compared.contrast(in: row, of: design) else {
+      return finding(row, design, opening)
+    }
+    return sentence(row, statement(of: design).claim(for: contrast), of: [design], opening)
   }
 
   /// Returns the sentence on the downtime of one region.

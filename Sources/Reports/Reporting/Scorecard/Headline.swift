@@ -69,10 +69,13 @@ struct Headline {
     return outcomes.count == 1 ? outcomes[0].repeatedLeaderChanges : outcomes.repeatedLeaderChanges
   }
 
-  /// Whether a winner has such leader changes, although another design has none.
+  /// Whether a winner has such leader changes, although another design has at most a third as many.
   var hasUnstableWinner: Bool {
     let counts = outcomes.map(\.highestLeaderChangeCount)
-    return counts.contains(0) && ranking.winners.contains { counts[$0] > Self.fewLeaderChanges }
+    let fewest = counts.min() ?? 0
+    return ranking.winners.contains {
+      counts[$0] > Self.fewLeaderChanges && counts[$0] >= fewest * 3
+    }
   }
 
   /// The clause without which a single design's lag would mislead, unless another harm leads.

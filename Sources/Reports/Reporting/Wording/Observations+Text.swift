@@ -60,6 +60,8 @@ extension [Outcome] {
       return count == 0 ? "never" : limit + timesText(count)
     }
     let parts = counts.grouped(by: shortNames).map { "\($0) in \($1.listed)" }
-    return "the leader of etcd changes " + parts.joined(separator: ", and ")
+    let earlier = parts.dropLast().joined(separator: ", ")
+    return "the leader of etcd changes " + (earlier.isEmpty ? "" : earlier + ", and ")
+      + parts[parts.count - 1]
   }
 }
