@@ -70,6 +70,19 @@ final class FailureInvestigationTests: XCTestCase {
     }
   #endif
 
+  /// A handler that sleeps loses time as it would on a busy machine.
+  func testTimeWithoutTheCPUDoesNotCountAgainstShrinking() throws {
+    var campaign = QuirkyCampaign { calls, command, io in
+      if calls == 1 { Stopwatch.wait(for: .milliseconds(150)) }
+      return Quirky.lies(calls, command, &io)
+    }
+    (campaign.configuration.shrinkLimit, campaign.configuration.shrinkTimeLimit) = (10, .seconds(1))
+    XCTAssertEqual(try campaign.failure().remarks, [])
+    campaign.quirk = Quirky.lies
+    campaign.configuration.shrinkTimeLimit = .microseconds(1)
+    XCTAssertEqual(try campaign.failure().remarks, ["shrinkTimeLimit was reached"])
+  }
+
   #if os(Linux) && arch(x86_64)
     private static func deep(_ bytes: [UInt8]) -> Int {
       bytes.isEmpty ? 0 : deep(bytes.dropLast() + [1]) ^ bytes.hashValue

@@ -7,7 +7,8 @@ final class FailureInvestigation {
   private let first: CheckedRun
   private let guarded: GuardedRunner
   private let configuration: SimulationConfiguration
-  private let clock = Stopwatch()
+  /// The CPU time of the reruns so far, which does not grow when the machine is busy.
+  private var timeUsed: Duration = .zero
   private var hasTrapped: Bool
   private var hasOverflowed: Bool
   private var isStuck = false
@@ -158,7 +159,7 @@ final class FailureInvestigation {
   }
 
   private func timeLeft(inShare share: Double) -> Duration? {
-    configuration.shrinkTimeLimit.map { $0 * share - clock.elapsed }
+    configuration.shrinkTimeLimit.map { $0 * share - timeUsed }
   }
 
   /// Returns whether an optional rerun may start within `share` of the time limit. If a limit
@@ -183,8 +184,9 @@ final class FailureInvestigation {
     _ seed: UInt64, tracingTo tape: TraceBuffer? = nil, share: Double = 1,
     draw: @escaping (UInt64) -> Trial
   ) -> CheckedRun? {
-    // Only a rerun can name the node of a hang, so `shrinkTimeLimit` does not cut it short.
-    let left = first.trap?.isHang == true ? nil : timeLeft(inShare: share)
+    // After a trap, a rerun may wait forever for a lock, and use no CPU time. Only a rerun can name
+    // the node of a hang, so `shrinkTimeLimit` does not cut that one short.
+    let left = hasTrapped && first.trap?.isHang != true ? timeLeft(inShare: share) : nil
     let limit = min(timeout, max(.seconds(1), left ?? timeout))
     return run(seed, tracingTo: tape, within: limit, afterEvent: nil, draw: draw)
   }
@@ -199,9 +201,11 @@ final class FailureInvestigation {
     do {
       let run = try guarded.run(
         [seed], tracingTo: tape, within: limit, afterEvent: afterEvent, draw: draw)[0]
+      timeUsed += run.cpuTime
       if let trap = run.trap { (hasTrapped, hasOverflowed) = (true, trap.isStackOverflow) }
       return run
     } catch {
+      if error is RunTimeout { timeUsed += limit }
       guard (error as? RunTimeout)?.isStuck == true else { return nil }
       isStuck = true
       let reason =

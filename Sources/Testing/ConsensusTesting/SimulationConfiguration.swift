@@ -78,7 +78,7 @@ public struct SimulationConfiguration: Sendable {
   public var shrinkLimit = 600
   /// The number of events that shrinking may use.
   public var shrinkEventLimit: UInt64 = 20_000_000
-  /// The wall-clock time that shrinking may use; nil for no limit, so that the report is the same
+  /// The CPU time that shrinking may use; nil for no limit, so that the report is the same
   /// on every machine.
   public var shrinkTimeLimit: Duration? = .seconds(60)
   /// Whether a trap is reported as a failure instead of ending the process. It works only on Linux.

@@ -98,6 +98,13 @@ struct Stopwatch {
 
   var elapsed: Duration { start.duration(to: .now) }
 
+  /// The CPU time that the calling thread has used since it started.
+  static var threadCPUTime: Duration {
+    var time = timespec()
+    unsafe clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+    return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
+  }
+
   /// Blocks the calling thread for `duration` of real time.
   static func wait(for duration: Duration) {
     let clock = Stopwatch()

@@ -9,6 +9,8 @@ struct CheckedRun {
   var trap: Trap?
   /// The wall-clock time that the run took.
   var duration: Duration
+  /// The CPU time that the run took. Of a run that trapped, the last events are missing.
+  var cpuTime: Duration
   /// The calls that the user's models checked; nil if no model was used.
   var modelled: Set<RequestID>?
 
@@ -54,6 +56,7 @@ struct GuardedRunner {
     attendance.isCalledOff = {
       sequence.events += 1
       afterEvent?(sequence.events)
+      if sequence.events % 1_024 == 0 { sequence.measureCPUTime() }
       if let limit { return clock.elapsed > limit }
       if !hasWorker, sequence.events % 1_024 == 0 { reportProgress() }
       return false
@@ -96,15 +99,22 @@ private final class RunSequence {
   private var trial: Trial?
   private var end: SimTime?
   private var clock = Stopwatch()
+  /// The CPU time of the thread at the start of the current run, and when it was last measured.
+  private var cpuTime: (start: Duration, latest: Duration) = (.zero, .zero)
   private let runner: TrialRunner
 
   init(_ runner: TrialRunner) { self.runner = runner }
+
+  /// Records the CPU time so far. Only the thread of the runs may call it.
+  func measureCPUTime() { cpuTime.latest = Stopwatch.threadCPUTime }
 
   func run(_ seeds: [UInt64], _ attendance: Attendance, _ draw: (UInt64) -> Trial) {
     do {
       for (offset, seed) in seeds.enumerated() {
         (self.offset, events) = (offset, 0)
         (self.seed, self.trial, end, clock) = (seed, nil, nil, Stopwatch())
+        measureCPUTime()
+        cpuTime.start = cpuTime.latest
         let trial = draw(seed)
         self.trial = trial
         isSimulating = true
@@ -113,9 +123,11 @@ private final class RunSequence {
         if attendance.isCalledOff?() == true { throw RunTimeout(isStuck: false) }
         end = unjudged.endedAt
         let (result, modelled) = ModelCheckedCalls.collecting { runner.judged(unjudged, trial) }
+        measureCPUTime()
         runs.append(
           CheckedRun(
-            seed: seed, trial: trial, result: result, duration: clock.elapsed, modelled: modelled))
+            seed: seed, trial: trial, result: result, duration: clock.elapsed,
+            cpuTime: cpuTime.latest - cpuTime.start, modelled: modelled))
         guard case .pass = result.verdict else { return }
       }
     } catch {
@@ -139,6 +151,8 @@ private final class RunSequence {
       endedAt: finding.time, history: [], recovery: .notTried, counts: RunCounts(), trace: records)
     for record in records { result.digest.combine(record.time.nanoseconds) }
     if checkerTrap == nil { result = runner.judged(result, trial) }
-    return CheckedRun(seed: seed, trial: trial, result: result, trap: trap, duration: clock.elapsed)
+    return CheckedRun(
+      seed: seed, trial: trial, result: result, trap: trap, duration: clock.elapsed,
+      cpuTime: cpuTime.latest - cpuTime.start)
   }
 }
