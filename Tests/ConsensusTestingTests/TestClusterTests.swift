@@ -76,6 +76,16 @@ final class TestClusterTests: XCTestCase {
     try raft.run(for: .seconds(1))
   }
 
+  func testADiagramKeepsTheElectionAmongManyLaterAppends() throws {
+    var (raft, leader) = try raftWithLeader()
+    for value in 1...30 as ClosedRange<Int64> {
+      try raft.send(.put(key: 0, value: value), to: leader)
+    }
+    let example = try failure { try raft.run(until: { _ in false }, within: .seconds(1)) }
+    let votes = example.result.trace.filter { $0.kind == .receive && $0.text.contains("ote") }
+    assertMentions(example, try XCTUnwrap(votes.last).text)
+  }
+
   func testAnInvariantThatAFaultBreaksIsThrownByTheNextStep() throws {
     let complete = ClusterInvariant<Quirky>.always("all are up") {
       $0.now == .zero || $0.count == 3

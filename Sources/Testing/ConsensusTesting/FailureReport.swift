@@ -29,6 +29,18 @@ public struct FailureReport {
     return lines.joined(separator: "\n")
   }
 
+  /// The trial, the nodes' states and the diagram of a run that has not failed.
+  var runSoFar: String {
+    var style = SpaceTimeDiagram.Style()
+    style.height = 60
+    let diagram = SpaceTimeDiagram(
+      inDetail: example.result.trace, of: finding, nodes: example.trial.nodes, style: style,
+      completeHeight: style.height)
+    let facts = example.remarks.map { "note      " + $0 } + trial + network + states
+    let lines = facts.flatMap { Fold.lines($0, most: 3) } + diagram.lines
+    return (lines + SpaceTimeDiagram.legend(for: example.result.trace)).joined(separator: "\n")
+  }
+
   private var finding: Finding { example.finding }
 
   /// Whether a test asked; else a command did, which says itself how to ask again.
@@ -59,6 +71,11 @@ public struct FailureReport {
         "if your protocol is only slow to recover, for example while it repairs a log, raise "
           + "recoveryLimit")
     }
+    if lacksNotes, finding.kind == .client || finding.invariant == "L2" {
+      notes.append(
+        "the nodes report no actions, so this shows only what clients saw; with io.note, a "
+          + "report names the first wrong step")
+    }
     if finding.isMissedDeadline, !example.isScripted {
       notes.append("if the nodes are only slow to get there, raise `within`")
     }
@@ -70,6 +87,9 @@ public struct FailureReport {
     }
     return notes
   }
+
+  /// Whether several nodes run a protocol that makes no notes.
+  private var lacksNotes: Bool { example.trial.nodes > 1 && example.result.counts.noteKinds == 0 }
 
   /// Explains a lack of progress by the time that a vote takes; nil if that is short enough.
   private var distanceNote: String? {
@@ -244,16 +264,17 @@ public struct FailureReport {
         + "commit \(probe.commit) applied \(probe.applied)" + voters(of: index)
     }
     guard example.result.probes.contains(where: { $0 != nil }) else { return [] }
-    let pairs = stride(from: 0, to: shown.count, by: 2).map {
-      shown[$0..<min(shown.count, $0 + 2)].joined(separator: "   ")
+    let perLine = shown.allSatisfy { $0.count <= 33 } ? 2 : 1
+    let lines = stride(from: 0, to: shown.count, by: perLine).map {
+      shown[$0..<min(shown.count, $0 + perLine)].joined(separator: "   ")
     }
-    return pairs.enumerated().map { ($0.offset == 0 ? "state     " : "          ") + $0.element }
+    return lines.enumerated().map { ($0.offset == 0 ? "state     " : "          ") + $0.element }
   }
 
   private func story(height: Int) -> [String] {
     guard !example.result.trace.isEmpty else { return [] }
     return diagram(compactHeight: height).lines + [lastStep].compactMap(\.self)
-      + SpaceTimeDiagram.legend
+      + SpaceTimeDiagram.legend(for: example.result.trace)
   }
 
   /// Whether the diagram omits steps of the trace, such as the file operations before a crash.

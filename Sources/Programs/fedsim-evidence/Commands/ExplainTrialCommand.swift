@@ -57,7 +57,7 @@ struct ExplainTrialCommand: Subcommand {
       lines +=
         SpaceTimeDiagram(
           result.trace, of: finding, nodes: kept.file.trial.nodes, style: style
-        ).lines + SpaceTimeDiagram.legend
+        ).lines + SpaceTimeDiagram.legend(for: result.trace)
     } else {
       lines.append("The trial now passes. It was saved with the violation \(kept.file.signature).")
     }

@@ -40,7 +40,8 @@ struct DiagramDetail {
     lateSends = Self.lateSends(in: past, of: trace)
     var decided = involved.filter { $0.kind == .answer && !$0.isRefusal }
     decided += Self.firstApplications(of: focus.indexes, in: past)
-    if decided.isEmpty {
+    // The present state of a `TestCluster` has no decision to explain.
+    if decided.isEmpty, !finding.isMissedDeadline {
       decided = finding.nodes.compactMap { node in past.last { $0.node == node } }
     }
     decisions = Set(decided.map(\.number) + past.suffix(1).map(\.number)).sorted()
@@ -75,12 +76,13 @@ struct DiagramDetail {
   }
 
   /// Returns the indexes of the rows to draw, ascending. The faults have lines of their own, and
-  /// the other rows share `height`: the most relevant, and among those the nearest before a
-  /// decision.
+  /// the other rows share `height`: the most relevant, among those the last few and the rarest,
+  /// and then the nearest before a decision.
   func select(from rows: [DiagramRows.Row], height: Int) -> [Int] {
-    let ranks = rows.map { row in
-      (
-        recentElections.contains(row.number) ? 1 : 0, row.relevance,
+    let ranks = rows.enumerated().map { index, row in
+      let isRecent = index >= rows.count - height / 4
+      return (
+        recentElections.contains(row.number) ? 1 : 0, row.relevance, isRecent ? .max : row.rarity,
         row.number - (decisions.first { $0 >= row.number } ?? row.number)
       )
     }

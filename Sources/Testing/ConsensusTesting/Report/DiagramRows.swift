@@ -8,12 +8,17 @@ struct DiagramRows {
     var number: Int
     /// Whether it shows the start or end of a fault, a crash, or a restart.
     var isOfFault: Bool = false
+    /// A number that is higher for a rarer kind of message, and lowest for the routine. A change
+    /// of role has the highest.
+    var rarity: Int = .min
   }
 
   private let canvas: DiagramCanvas
   private let focus: ViolationFocus
   /// Nil in a compact diagram, which omits the messages that a node sends to itself.
   private let detail: DiagramDetail?
+  /// The number of messages of each rare kind.
+  private let rareKinds: [String: Int]
   private var rows: [Row] = []
   private var signs: [Character]
   /// The repeated messages that no row has counted yet.
@@ -23,14 +28,29 @@ struct DiagramRows {
   /// The numbers of the send records whose message arrives twice.
   private var duplicated: Set<Int> = []
 
-  init(canvas: DiagramCanvas, focus: ViolationFocus, detail: DiagramDetail? = nil) {
+  /// Returns the rows that show `records`.
+  static func rows(
+    of records: [TraceRecord], on canvas: DiagramCanvas, focus: ViolationFocus,
+    detail: DiagramDetail? = nil
+  ) -> [Row] {
+    let rareKinds = MessageSeries.countsOfRareKinds(in: records)
+    var builder = DiagramRows(canvas: canvas, focus: focus, detail: detail, rareKinds: rareKinds)
+    for record in records { builder.add(record) }
+    builder.flushRepeats()
+    return builder.rows
+  }
+
+  private init(
+    canvas: DiagramCanvas, focus: ViolationFocus, detail: DiagramDetail?, rareKinds: [String: Int]
+  ) {
+    self.rareKinds = rareKinds
     self.detail = detail
     self.canvas = canvas
     self.focus = focus
     signs = Array(repeating: "|", count: canvas.nodes.count)
   }
 
-  mutating func add(_ record: TraceRecord) {
+  private mutating func add(_ record: TraceRecord) {
     switch record.kind {
     case .receive where record.peer != nil, .lost: addMessage(record)
     case .duplicated: duplicated.insert(record.cause)
@@ -66,17 +86,12 @@ struct DiagramRows {
     }
   }
 
-  mutating func finished() -> [Row] {
-    flushRepeats()
-    return rows
-  }
-
   private mutating func addMessage(_ record: TraceRecord) {
     guard let node = record.node, let peer = record.peer, let to = canvas.offset(of: node),
       let from = canvas.offset(of: peer), from != to || detail != nil
     else { return }
     let isLost = record.kind == .lost
-    let kind = isLost ? String(record.text.prefix { $0 != ":" }) : record.text
+    let kind = record.messageKind ?? ""
     let caption =
       kind + (duplicated.contains(record.cause) ? "!" : "")
       + (record.detail.isEmpty ? "" : " \(record.detail)")
@@ -110,10 +125,11 @@ struct DiagramRows {
 
   private mutating func append(_ lines: [String], for record: TraceRecord) {
     let isOfFault = [.faultBegin, .faultEnd, .crash, .start, .pause, .resume].contains(record.kind)
+    let count = record.kind == .role ? 0 : record.messageKind.flatMap { rareKinds[$0] }
     rows.append(
       Row(
-        lines: lines, relevance: relevance(of: record), number: record.number, isOfFault: isOfFault)
-    )
+        lines: lines, relevance: relevance(of: record), number: record.number, isOfFault: isOfFault,
+        rarity: count.map { -$0 } ?? .min))
   }
 
   /// Adds a row with `mark` in the node's column. `sign` replaces the node's line from then on.

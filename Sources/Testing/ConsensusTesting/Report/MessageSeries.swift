@@ -12,6 +12,17 @@ enum MessageSeries {
   /// The greatest length of a series that is drawn in full.
   private static let longestDrawn: Int = 6
 
+  /// Returns the number of messages of each kind that is at most a fifth as frequent as the most
+  /// frequent one, such as the votes among the appends of Raft.
+  static func countsOfRareKinds(in records: [TraceRecord]) -> [String: Int] {
+    let kinds = records.compactMap(\.messageKind)
+    var counts: [String: Int] = [:]
+    for kind in kinds { counts[kind, default: 0] += 1 }
+    let highest = kinds.map { counts[$0, default: 0] }.max() ?? 0
+    for kind in kinds where counts[kind, default: 0] * 5 > highest { counts[kind] = nil }
+    return counts
+  }
+
   /// Returns the numbers of the routine messages. A series keeps its first and its last message,
   /// those in which the followed `fields` change, and those that are `notable`.
   static func routine(
@@ -37,5 +48,13 @@ enum MessageSeries {
       }
     }
     return routine
+  }
+}
+
+extension TraceRecord {
+  /// The kind of the message from a peer that arrives or is lost here; nil for other records.
+  var messageKind: String? {
+    if kind == .lost { return String(text.prefix { $0 != ":" }) }
+    return kind == .receive && peer != nil ? text : nil
   }
 }

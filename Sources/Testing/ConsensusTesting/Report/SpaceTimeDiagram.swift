@@ -17,13 +17,20 @@ public struct SpaceTimeDiagram {
   /// Whether no row was omitted for lack of room.
   let isComplete: Bool
 
-  /// The key to the symbols in diagrams and violation messages.
-  package static let legend: [String] = [
-    "legend    F2 follower in term 2 (P pre-candidate, C candidate, L leader,",
-    "          N learner), c1 client, f1 fault, k1 key, 5@2 index 5 in term 2,",
-    "          o--> delivered, o--x lost, o to itself, ! duplicated, [3] 3 items,",
-    "          + step of a node, * fault or result, # disk error, z paused, . down",
-  ]
+  /// Returns the key to the symbols in the diagram and the violation message of `trace`. It
+  /// explains roles and log positions only if the nodes have reported any.
+  package static func legend(for trace: [TraceRecord]) -> [String] {
+    let names =
+      trace.contains { $0.kind == .role || $0.observation != nil }
+      ? [
+        "legend    F2 follower in term 2 (P pre-candidate, C candidate, L leader,",
+        "          N learner), c1 client, f1 fault, k1 key, 5@2 index 5 in term 2,",
+      ] : ["legend    c1 client, f1 fault, k1 key,"]
+    return names + [
+      "          o--> delivered, o--x lost, o to itself, ! duplicated, [3] 3 items,",
+      "          + step of a node, * fault or result, # disk error, z paused, . down",
+    ]
+  }
 
   public init(_ trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style = Style()) {
     self.init(trace, of: finding, nodes: nodes, style: style, extraHeight: 0)
@@ -62,9 +69,7 @@ public struct SpaceTimeDiagram {
     let detail = DiagramDetail(finding, in: trace)
     let canvas = DiagramCanvas(
       nodes: Self.columns(detail.records, finding, nodes), width: min(200, max(40, style.width)))
-    var builder = DiagramRows(canvas: canvas, focus: detail.focus, detail: detail)
-    for record in detail.records { builder.add(record) }
-    let rows = builder.finished()
+    let rows = DiagramRows.rows(of: detail.records, on: canvas, focus: detail.focus, detail: detail)
     let fits = rows.reduce(0) { $0 + $1.lines.count } <= completeHeight
     isComplete = fits && detail.routine.isEmpty
     let chosen = fits ? Array(rows.indices) : detail.select(from: rows, height: style.height)
@@ -85,9 +90,7 @@ public struct SpaceTimeDiagram {
   ) -> [DiagramRows.Row] {
     let focus = ViolationFocus(finding, in: past)
     func draw(_ records: [TraceRecord]) -> [DiagramRows.Row] {
-      var rows = DiagramRows(canvas: canvas, focus: focus)
-      for record in records { rows.add(record) }
-      return rows.finished()
+      DiagramRows.rows(of: records, on: canvas, focus: focus)
     }
     if finding.kind == .liveness && !finding.isMissedDeadline || focus.isAboutRaftState {
       let own = draw(past.filter { $0.client == nil || focus.isOfSlowRequest($0) })
@@ -97,13 +100,16 @@ public struct SpaceTimeDiagram {
   }
 
   /// Returns at most `height` lines in their original order: those of the last three rows and of
-  /// the faults, then the others by relevance, latest first. `hasGaps` tells whether rows between
-  /// them are omitted.
+  /// the faults, then the others by relevance, latest first. Among equally relevant rows, the last
+  /// few come first, and then the rarest. `hasGaps` tells whether rows between them are
+  /// omitted.
   private static func select(from rows: [DiagramRows.Row], height: Int)
     -> (lines: [String], hasGaps: Bool)
   {
-    func rank(_ i: Int) -> (Int, Relevance, Int) {
-      (i >= rows.count - 3 ? 2 : rows[i].isOfFault ? 1 : 0, rows[i].relevance, i)
+    func rank(_ i: Int) -> (Int, Relevance, Int, Int) {
+      let tier = i >= rows.count - 3 ? 2 : rows[i].isOfFault ? 1 : 0
+      let isRecent = i >= rows.count - height / 4
+      return (tier, rows[i].relevance, isRecent ? .max : rows[i].rarity, i)
     }
     var available = height
     var chosen: [Int] = []

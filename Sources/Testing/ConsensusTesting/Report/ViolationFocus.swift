@@ -13,11 +13,14 @@ struct ViolationFocus {
   private var terms: [UInt64] = []
   /// The numbers of the lines from `io.log`, if they are so few that each marks a notable event.
   private let rareLogLines: [Int]
+  /// The numbers of the clients' last results, which show what the nodes were to agree on.
+  private let lastResults: [Int]
 
   init(_ finding: Finding, in records: [TraceRecord]) {
     self.finding = finding
     let logLines = records.filter { $0.kind == .note && $0.text.hasPrefix("\"") }.map(\.number)
     rareLogLines = logLines.count <= 5 ? logLines : []
+    lastResults = records.filter { $0.kind == .result }.suffix(8).map(\.number)
     // Messages write a log position as "5@2" or "index 5", and a term as "term 2".
     let words = finding.message.split { !$0.isLetter && !$0.isNumber && $0 != "@" }
     for (previous, word) in zip(words, words.dropFirst()) where isAboutRaftState {
@@ -51,7 +54,9 @@ struct ViolationFocus {
 
   func relevance(of record: TraceRecord) -> Relevance {
     if isOfSlowRequest(record) || rareLogLines.contains(record.number) { return .cause }
-    if finding.isMissedDeadline, record.kind == .result || record.kind == .role { return .context }
+    if finding.isMissedDeadline, lastResults.contains(record.number) || record.kind == .role {
+      return .context
+    }
     guard isAboutRaftState else { return .low }
     let isInvolved = record.node.map(finding.nodes.contains) ?? false
     switch record.kind {
