@@ -3,8 +3,8 @@ import FedsimSimKernel
 
 /// A condition on the state of all nodes, which must hold always or after the faults have ended.
 ///
-///     .always("one leader") { nodes in nodes.count(where: \.isLeader) <= 1 }
-///     .eventually("a leader", within: .seconds(5)) { nodes in nodes.contains(where: \.isLeader) }
+///     .always("one leader") { nodes in nodes.count { $0.isLeader } <= 1 }
+///     .eventually("a leader", within: .seconds(5)) { nodes in nodes.contains { $0.isLeader } }
 ///
 /// Leave `isolation` at its default. An invariant that is created on an actor, such as in a
 /// `@MainActor` test, makes the trials run on the test's own thread, where traps are not caught.
@@ -52,7 +52,8 @@ public struct ClusterInvariant<Node: SimulatedNode> {
   }
 
   /// Returns an invariant that must hold at one instant of each trial: `within` after all faults
-  /// have ended and every client has been served again. The trial continues until then.
+  /// have ended and every client has been served again. The trial continues until then, and until
+  /// no node is in a blocking sync. A member that is still down violates the invariant.
   public static func eventually(
     _ name: String, within: SimDuration, showing: ((Node) -> Any)? = nil,
     isolation: (any Actor)? = #isolation, _ condition: @escaping (ClusterState<Node>) -> Bool
@@ -69,11 +70,17 @@ public struct ClusterInvariant<Node: SimulatedNode> {
   func eventualCheck(memberCount: Int) -> EventualCheck<Node>? {
     guard let delay else { return nil }
     let condition = makeCondition()
-    return EventualCheck(name: name, delay: delay) { nodes, now in
+    return EventualCheck(name: name, delay: delay) { nodes, missing, now in
       let state = ClusterState(nodes, memberCount: memberCount, now: now)
-      guard !condition(state) else { return nil }
-      let moment = "\(delay) after the faults had ended and the last client was served"
-      return finding(.liveness, in: state, when: moment, nodes: state.ids)
+      var moment = "\(delay) after the faults had ended and the last client was served"
+      if !missing.isEmpty {
+        moment += ", because \(missing.listed) halted and did not start again"
+      } else if state.isEmpty {
+        moment += ", because no node is running"
+      } else if condition(state) {
+        return nil
+      }
+      return finding(.liveness, in: state, when: moment, nodes: missing + state.ids)
     }
   }
 

@@ -1,5 +1,6 @@
 import FedsimHostileWorld
 import FedsimSimKernel
+import FedsimText
 
 /// The nodes of a trial at one instant, as a collection in the order of their IDs. It omits the
 /// nodes that are down, and those whose handler is waiting for a blocking sync.
@@ -11,34 +12,35 @@ public struct ClusterState<Node: SimulatedNode>: RandomAccessCollection {
   /// All nodes by index. This is the world's own array, so creating a state copies no node.
   private let all: ContiguousArray<Node?>
   private let time: SimTime
-  private let clockAccess: ClockAccess?
+  private let access: StateAccess?
 
   public var now: SimTime {
-    clockAccess?.wasRead = true
+    access?.hasReadClock = true
     return time
   }
 
-  init(_ all: ContiguousArray<Node?>, memberCount: Int, now: SimTime) {
+  init(_ all: ContiguousArray<Node?>, memberCount: Int, now: SimTime, access: StateAccess? = nil) {
     let ids = all.indices.filter { all[$0]?.isInBlockingSync == false }.map { NodeID($0) }
-    self.init(all, ids: ids, memberCount: memberCount, now: now, clockAccess: nil)
+    self.init(all, ids: ids, memberCount: memberCount, now: now, access: access)
   }
 
   /// Creates the state of the nodes `ids`, which must be up.
   init(
     _ all: ContiguousArray<Node?>, ids: [NodeID], memberCount: Int, now: SimTime,
-    clockAccess: ClockAccess?
+    access: StateAccess?
   ) {
     self.all = all
     self.ids = ids
     self.memberCount = memberCount
     time = now
-    self.clockAccess = clockAccess
+    self.access = access
   }
 
   public var startIndex: Int { 0 }
   public var endIndex: Int { ids.count }
 
   public subscript(position: Int) -> Node {
+    access?.hasIterated = true
     guard let node = all[ids[position].index] else { preconditionFailure("a listed node is down") }
     return node
   }
@@ -70,7 +72,14 @@ public struct ClusterState<Node: SimulatedNode>: RandomAccessCollection {
   }
 }
 
-/// Records whether a condition has read `ClusterState.now`.
-final class ClockAccess {
-  var wasRead: Bool = false
+/// Records what a condition has read of a `ClusterState`.
+final class StateAccess {
+  var hasReadClock: Bool = false
+  /// Whether it has gone through the collection, rather than asking for nodes by their IDs.
+  var hasIterated: Bool = false
+}
+
+extension [NodeID] {
+  /// The names of the nodes as a list in a sentence.
+  var listed: String { map(\.description).listed }
 }

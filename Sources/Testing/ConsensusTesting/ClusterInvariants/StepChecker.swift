@@ -10,7 +10,7 @@ final class StepChecker<Node: SimulatedNode> {
   private let conditions: [(ClusterState<Node>) -> Bool]
   private let memberCount: Int
   private let stateVersion: ((Node) -> UInt64)?
-  private let clockAccess: ClockAccess = ClockAccess()
+  private let access: StateAccess = StateAccess()
   /// The nodes that are up and not in a blocking sync, as a set and in order.
   private var visible: NodeSet = NodeSet()
   private var ids: [NodeID] = []
@@ -47,7 +47,7 @@ final class StepChecker<Node: SimulatedNode> {
     }
     guard hasChanged || hasVolatileConditions else { return nil }
     let state = ClusterState(
-      nodes, ids: ids, memberCount: memberCount, now: now, clockAccess: clockAccess)
+      nodes, ids: ids, memberCount: memberCount, now: now, access: access)
     guard let index = firstViolated(in: state, hasChanged: hasChanged) else { return nil }
     let step = state[changed] == nil ? "\(changed) stopped" : "a step of \(changed)"
     return invariants[index].finding(.safety, in: state, when: "after \(step)", nodes: [changed])
@@ -64,9 +64,9 @@ final class StepChecker<Node: SimulatedNode> {
   private func firstViolated(in state: ClusterState<Node>, hasChanged: Bool) -> Int? {
     hasVolatileConditions = false
     for index in conditions.indices where hasChanged || isVolatile[index] {
-      clockAccess.wasRead = false
+      access.hasReadClock = false
       guard conditions[index](state) else { return index }
-      isVolatile[index] = clockAccess.wasRead || invariants[index].schedule == .afterEveryStep
+      isVolatile[index] = access.hasReadClock || invariants[index].schedule == .afterEveryStep
       if isVolatile[index] { hasVolatileConditions = true }
     }
     return nil

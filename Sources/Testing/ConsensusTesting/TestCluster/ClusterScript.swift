@@ -20,8 +20,29 @@ final class ClusterScript<Node: SimulatedNode> {
     run = setup.start(recording: false)
   }
 
-  var state: ClusterState<Node> {
-    ClusterState(run.nodes, memberCount: setup.trial.members, now: run.now)
+  /// Warns of the faults that a mistyped word may have kept from having any effect.
+  deinit {
+    for fault in run.ineffectiveFaults where fault.kind == .filter || fault.kind == .crashAtStep {
+      Surroundings.announce("\(setup.site.key): \(fault) had no effect")
+    }
+  }
+
+  var state: ClusterState<Node> { state(recordingAccessIn: nil) }
+
+  private func state(recordingAccessIn access: StateAccess?) -> ClusterState<Node> {
+    ClusterState(run.nodes, memberCount: setup.trial.members, now: run.now, access: access)
+  }
+
+  /// The nodes whose handler is waiting for a blocking sync.
+  private var blockedNodes: [NodeID] {
+    let nodes = run.nodes
+    return nodes.indices.filter { nodes[$0]?.isInBlockingSync == true }.map { NodeID($0) }
+  }
+
+  /// Returns a line break and a description for each running node. Without `describe`, it shows
+  /// what the subject has chosen, if anything.
+  private func nodeLines(showing describe: ((Node) -> Any)?) -> String {
+    state.lines(showing: describe ?? SubjectPreparation<Node>.ofSubject?.describe)
   }
 
   /// Returns the site of a step in the same test.
@@ -43,13 +64,18 @@ final class ClusterScript<Node: SimulatedNode> {
   /// Carries out `action`, or remembers why it is impossible.
   func perform(_ action: ClusterAction) {
     guard failure == nil, problem == nil, !run.hasEnded else { return }
-    if let found = setup.problem(with: action) {
-      problem = found
-      // The test may end without another step.
-      return Surroundings.announce("\(setup.site.key): \(found)")
+    if let found = setup.problem(with: action) { return reject(found) }
+    if case .inject(let fault) = action, let found = run.problem(with: fault) {
+      return reject("inject(.\(fault.kind.rawValue)): \(found)")
     }
     actions.append((action, Position(events: run.events, time: run.now)))
     run.perform(action)
+  }
+
+  /// Makes the next step throw `reason`, and prints it, because the test may end without one.
+  private func reject(_ reason: String) {
+    problem = reason
+    Surroundings.announce("\(setup.site.key): \(reason)")
   }
 
   /// Runs for `duration`, or only until `isDone` returns true. Returns whether it did.
@@ -68,6 +94,50 @@ final class ClusterScript<Node: SimulatedNode> {
     return true
   }
 
+  /// Runs until `condition` holds, and throws if that takes longer than `limit`.
+  func advance(
+    until condition: (ClusterState<Node>) -> Bool, within limit: SimDuration,
+    showing describe: ((Node) -> Any)?, _ site: TestSite
+  ) throws {
+    var verdict = ClaimVerdict.isFalse
+    func holds() -> Bool {
+      verdict = judge(condition)
+      return verdict == .holds
+    }
+    if try advance(by: limit, site, isDone: holds) { return }
+    // A sync that is under way at the deadline hides its node, so its end is awaited.
+    if case .blocked(var stuck) = verdict {
+      try advance(by: Self.longestSync, site) {
+        let blocked = blockedNodes
+        stuck.removeAll { !blocked.contains($0) }
+        return blocked.isEmpty
+      }
+      if holds() { return }
+      if !stuck.isEmpty { verdict = .blocked(stuck) }
+    }
+    let deadline = limit == .zero ? "" : " within \(limit)"
+    let finding = Finding(
+      .liveness, Finding.userInvariant, site: "run(until:)",
+      "the condition of run(until:) did not hold" + deadline + verdict.explanation
+        + nodeLines(showing: describe), at: run.now, nodes: state.ids)
+    throw counterexample(finding, site)
+  }
+
+  /// The time after a deadline for which `advance(until:)` waits for blocking syncs to end.
+  private static var longestSync: SimDuration { .seconds(1) }
+
+  /// Judges `condition` in the present state, which must hide no node that it speaks of.
+  private func judge(_ condition: (ClusterState<Node>) -> Bool) -> ClaimVerdict {
+    let blocked = blockedNodes
+    guard blocked.isEmpty else { return .blocked(blocked) }
+    let access = StateAccess()
+    let state = state(recordingAccessIn: access)
+    guard !state.isEmpty else { return .noNodes }
+    guard condition(state) else { return .isFalse }
+    let halted = run.haltedNodes
+    return access.hasIterated && !halted.isEmpty ? .omitsHalted(halted) : .holds
+  }
+
   /// Sends a request, and returns its response; nil if none arrived in time.
   func send(_ command: ClientCommand, to node: NodeID, timeout: SimDuration?, _ site: TestSite)
     throws -> ClientReply?
@@ -80,7 +150,7 @@ final class ClusterScript<Node: SimulatedNode> {
       try advance(by: SimDuration(nanoseconds: 1), site) { false }
     }
     perform(action)
-    try advance(by: timeout, site) { !run.isRequestInFlight }
+    try advance(by: timeout, site) { !run.awaitsReply(from: node) }
     // Only a response can make the history inconsistent.
     guard let reply = run.lastReply(from: node) else { return nil }
     let soFar = RunResult(
@@ -120,6 +190,25 @@ final class ClusterScript<Node: SimulatedNode> {
 
   /// Returns the report of `finding`, with the trace of the run so far.
   func counterexample(_ finding: Finding, _ site: TestSite) -> Counterexample {
+    var example = recordedExample(finding, site)
+    example.tracePath = setup.surroundings.keepTrace(of: example)
+    return example
+  }
+
+  /// The state of the nodes, the faults and the diagram of the run so far.
+  var description: String {
+    let blocked = blockedNodes.map { "\n\($0): in a blocking sync" }.joined()
+    let down = run.nodes.indices.filter { run.nodes[$0] == nil }.map { "\n\(NodeID($0)): down" }
+    let heading = "TestCluster at \(run.now.text)"
+    // A report needs a finding, of which this one uses only the time and the nodes.
+    let present = Finding(
+      .liveness, Finding.userInvariant, site: "", heading, at: run.now,
+      nodes: run.nodes.indices.map { NodeID($0) })
+    let report = FailureReport(recordedExample(present, setup.site))
+    return heading + nodeLines(showing: nil) + blocked + down.joined() + "\n" + report.runSoFar
+  }
+
+  private func recordedExample(_ finding: Finding, _ site: TestSite) -> Counterexample {
     let recorded = setup.start(recording: true)
     replay(on: recorded)
     let isReproduced = recorded.digest == run.digest
@@ -134,7 +223,6 @@ final class ClusterScript<Node: SimulatedNode> {
     if !isReproduced {
       example.remarks.append("the nodes are not deterministic, so the diagram shows another run")
     }
-    example.tracePath = setup.surroundings.keepTrace(of: example)
     return example
   }
 

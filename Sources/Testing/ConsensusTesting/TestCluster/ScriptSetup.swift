@@ -57,7 +57,7 @@ struct ScriptSetup<Node: SimulatedNode> {
   /// Returns the reason why `action` is impossible in this cluster; nil if it is possible.
   func problem(with action: ClusterAction) -> String? {
     switch action {
-    case .heal: return nil
+    case .heal, .inject: return nil
     case .crash(let node), .start(let node): return problem(withNodes: [node])
     case .isolate(let group):
       if let problem = problem(withNodes: group) { return problem }

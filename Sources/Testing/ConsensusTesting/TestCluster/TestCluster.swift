@@ -2,7 +2,7 @@
 /// the only faults and requests are those of the test.
 ///
 ///     var etcd = try TestCluster(EtcdMember.self, options: .init(), members: 3)
-///     try etcd.run(until: { $0.contains(where: \.isLeader) }, within: .seconds(5))
+///     try etcd.run(until: { $0.contains { $0.isLeader } }, within: .seconds(5))
 ///     XCTAssertEqual(try etcd.send(.put(key: 0, value: 1), to: NodeID(0)), .done)
 ///
 /// The safety checks of `simulate` stay on, including linearizability. A violation is thrown as a
@@ -47,21 +47,15 @@ public struct TestCluster<Node: SimulatedNode> {
   /// Runs until `condition` holds, which may be at once. Throws a `Counterexample` if that takes
   /// longer than `within`; the cluster can then still continue. The report prints what `showing`
   /// returns for each node.
+  ///
+  /// The condition is not evaluated while a node is in a blocking sync, or if none is running.
+  /// While a node has halted on its own, a condition that goes through all nodes does not hold.
   public mutating func run(
     until condition: (ClusterState<Node>) -> Bool, within: SimDuration,
     showing: ((Node) -> Any)? = nil, fileID: String = #fileID, line: Int = #line
   ) throws {
-    let (script, site) = (ownScript(), script.site(fileID, line))
-    let hasHeld = try script.advance(by: within, site) { condition(script.state) }
-    guard !hasHeld else { return }
-    let state = script.state
-    let deadline = within == .zero ? "" : " within \(within)"
-    let shown = state.lines(showing: showing ?? SubjectPreparation<Node>.ofSubject?.describe)
-    let finding = Finding(
-      .liveness, Finding.userInvariant, site: "run(until:)",
-      "the condition of run(until:) did not hold" + deadline + shown, at: state.now,
-      nodes: state.ids)
-    throw script.counterexample(finding, site)
+    let site = script.site(fileID, line)
+    try ownScript().advance(until: condition, within: within, showing: showing, site)
   }
 
   /// Sends one request from a client beside `node`, and runs until its response arrives.
@@ -87,7 +81,19 @@ public struct TestCluster<Node: SimulatedNode> {
   /// Cuts the links between these nodes and all others until `heal`.
   public mutating func isolate(_ group: NodeID...) { isolate(group) }
 
-  /// Restores all links. Nodes that have crashed stay down.
+  /// Begins a fault of any kind that `simulate` has. It lasts until `heal`, but a node that it
+  /// crashes is down until `restart`. `numbers` and `words` are those of a `Fault`.
+  ///
+  ///     etcd.inject(.cut, .links([Link(from: n1, to: n2)]))
+  ///     etcd.inject(.pause, .leader)
+  ///     etcd.inject(.delay, .all, numbers: [.addNs: 200_000_000])
+  public mutating func inject(
+    _ kind: FaultKind, _ target: FaultTarget, numbers: FaultNumbers = [:], words: [String] = []
+  ) {
+    perform(.inject(Fault(kind, target, numbers: numbers, words: words)))
+  }
+
+  /// Ends all faults. Nodes that have crashed stay down, and clocks keep their offsets.
   public mutating func heal() { perform(.heal) }
 
   /// Cuts the power of `node`, which can lose what it has not synced. It is down until `restart`.
@@ -108,4 +114,10 @@ public struct TestCluster<Node: SimulatedNode> {
     if !isKnownUniquelyReferenced(&script) { script = script.copy() }
     return script
   }
+}
+
+extension TestCluster: CustomStringConvertible {
+  /// The state of the nodes, the faults and a diagram of the run so far. Creating it replays the
+  /// run, so it suits the message of an assertion, which is evaluated only on failure.
+  public var description: String { script.description }
 }

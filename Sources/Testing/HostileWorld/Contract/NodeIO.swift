@@ -110,6 +110,9 @@ public struct NodeIO<Payload: SimPayload> {
   /// Ends the process, as a node must whose disk failed a sync. What was written stays written.
   @inlinable public mutating func halt(_ reason: String) { effects.append(.halt(reason)) }
 
+  /// Ends the process without a restart, as a member does that was removed from its cluster.
+  package mutating func exit(_ reason: String) { effects.append(.exit(reason)) }
+
   /// Stops the run: the subject found a state of its own that cannot be, as by a failed assertion.
   /// `site` tells one such place from another, and is free of times, terms and nodes.
   @inlinable public mutating func panic(_ site: String, _ message: String) {
@@ -166,6 +169,7 @@ public struct NodeIO<Payload: SimPayload> {
   case read(FileName, Int, Int, DiskTicket)
   case reply(ClientReply, RequestID, UInt64?)
   case halt(String)
+  case exit(String)
   case panic(String, String)
   case note(NodeObservation)
   case state(NodeStatement)

@@ -39,7 +39,8 @@ extension Fault: CustomStringConvertible {
       text += " \(start)"
     }
     if isSyncFailure { return text }
-    guard let duration else { return kind.rule.isInstant ? text : text + ", until the end" }
+    let happensOnce = kind.rule.isInstant || kind == .crashAtStep || kind == .upgrade
+    guard let duration else { return happensOnce ? text : text + ", until the end" }
     switch kind {
     case .crash, .crashAtStep, .upgrade: return text + ", restarts after \(duration.text)"
     default: return text + ", for \(duration.text)"

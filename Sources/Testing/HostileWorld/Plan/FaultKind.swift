@@ -168,7 +168,8 @@ extension FaultKind {
     case .pause: return nodes("processes pause, then handle their queued events")
     case .slowCPU:
       return nodes("each event handler takes extra CPU time", [number(.costNs, ns, 1_000_000)])
-    case .crash: return nodes("processes crash, and restart after the fault's duration", crash)
+    case .crash:
+      return nodes("processes crash, and restart after the fault's duration, if it has one", crash)
     case .crashAtStep:
       return nodes(
         "processes crash just before or after one I/O action of a handler",

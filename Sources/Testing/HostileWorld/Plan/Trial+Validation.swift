@@ -124,7 +124,8 @@ extension Trial {
     return found
   }
 
-  private func problems(of fault: Fault) -> [String] {
+  /// Returns everything that is wrong with `fault` in this trial.
+  func problems(of fault: Fault) -> [String] {
     var found: [String] = []
     let rule = fault.kind.rule
     if !(0..<Fault.idLimit ~= fault.id) {

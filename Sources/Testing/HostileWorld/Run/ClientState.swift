@@ -58,11 +58,13 @@ import FedsimSimKernel
   /// The clients of `trial`, by ID, and the operator if the plan needs one.
   @usableFromInline static func all(of trial: Trial) -> [ClientState] {
     var all = trial.clients.sorted { $0.id < $1.id }.map { ClientState($0) }
-    if trial.faults.faults.contains(where: { $0.kind == .admin }) {
-      all.append(
-        ClientState(ClientScript(id: OperationRecord.operatorClient, timeout: .seconds(10))))
-    }
+    if trial.faults.faults.contains(where: { $0.kind == .admin }) { all.append(.operator) }
     return all
+  }
+
+  /// The client that sends the commands of `admin` faults.
+  static var `operator`: ClientState {
+    ClientState(ClientScript(id: OperationRecord.operatorClient, timeout: .seconds(10)))
   }
 
   /// The call that shows recovery: like the last of the script, with a value of its own.

@@ -5,13 +5,24 @@ import FedsimSimKernel
 @usableFromInline package struct EventualCheck<Node> {
   let name: String
   let delay: SimDuration
-  /// Returns the violation, if any. A node that is down is nil.
-  let check: (ContiguousArray<Node?>, SimTime) -> Finding?
+  /// Returns the violation, if any. It receives the nodes, of which those that are down are nil,
+  /// and the IDs of the ones that should be running but are not.
+  let check: (ContiguousArray<Node?>, [NodeID], SimTime) -> Finding?
+  /// The time at which the check became due; nil before that.
+  var dueSince: SimTime?
   var hasPassed: Bool = false
+
+  /// Whether the check is due, but has not found all nodes in a state that it can judge.
+  var isWaiting: Bool { dueSince != nil && !hasPassed }
+
+  /// The interval at which a waiting check looks at the nodes.
+  static var pollInterval: SimDuration { .milliseconds(1) }
+  /// The longest wait for an instant at which no node is in a blocking sync.
+  static var longestWait: SimDuration { .seconds(10) }
 
   package init(
     name: String, delay: SimDuration,
-    check: @escaping (ContiguousArray<Node?>, SimTime) -> Finding?
+    check: @escaping (ContiguousArray<Node?>, [NodeID], SimTime) -> Finding?
   ) {
     self.name = name
     self.delay = delay
@@ -40,13 +51,45 @@ extension World {
     schedule(.world(.settled), at: end, .control, actor: actor)
   }
 
+  /// Runs a check that is due. It first waits for blocking syncs to end, and for one restart of a
+  /// node that has halted, because both can be late effects of the faults.
   mutating func runEventualCheck(_ index: Int) {
-    guard let finding = eventualChecks[index].check(nodes, now) else {
+    let dueSince = eventualChecks[index].dueSince ?? now
+    eventualChecks[index].dueSince = dueSince
+    let missing = nodes.indices.map { NodeID($0) }.filter { nodes[$0.index] == nil && isMember($0) }
+    let isBlocked = nodes.contains { $0?.isInBlockingSync == true }
+    let waits = missing.isEmpty ? isBlocked : now - dueSince <= Self.restartDelay
+    guard !waits else {
+      let next = now + EventualCheck<Node>.pollInterval
+      schedule(.world(.eventualCheck(index)), at: next, .control, actor: Actors.firstFault - 1)
+      if now - dueSince >= EventualCheck<Node>.longestWait { isOver = true }
+      return
+    }
+    guard let finding = eventualChecks[index].check(nodes, missing, now) else {
       eventualChecks[index].hasPassed = true
       return
     }
     isOver = true
     panic = finding
     cause = 0
+  }
+
+  /// The reason why a check that is due has no verdict; nil if all such checks have one.
+  var unjudgedEventualCheck: String? {
+    eventualChecks.first(where: \.isWaiting).map {
+      "\"\($0.name)\" was not judged, because some node was always in a blocking sync"
+    }
+  }
+
+  /// Returns whether `node` is known to belong to the cluster. After an operator's command, only
+  /// the configuration that the latest leader has noted tells.
+  private func isMember(_ node: NodeID) -> Bool {
+    let hasCommands =
+      trial.faults.faults.contains { $0.kind == .admin }
+      || history.contains { if case .admin = $0.command { true } else { false } }
+    guard hasCommands else { return node.index < trial.members }
+    let leader = resolve(.leader, trigger: nil).nodes.first
+    guard let known = leader.flatMap({ machines[$0.index].configuration }) else { return false }
+    return known.voters.contains(node) || known.learners.contains(node)
   }
 }

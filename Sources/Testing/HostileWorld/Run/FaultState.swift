@@ -12,6 +12,8 @@
   var effective: [Int] = []
   /// The IDs of the faults that were meant for a leader, but hit another node.
   var misdirected: [Int] = []
+  /// The places in the plan of the faults that a `SteppedWorld` has ended.
+  var calledOff: [Int] = []
   var moments: MomentLog = MomentLog()
 
   struct Waiting: Sendable {

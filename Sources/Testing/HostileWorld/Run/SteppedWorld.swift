@@ -4,9 +4,11 @@ import FedsimSimKernel
 package enum ClusterAction: Sendable {
   /// Cuts all links between these nodes and the others.
   case isolate([NodeID])
-  /// Restores all links.
+  /// Begins a fault. Its ID and its times are replaced.
+  case inject(Fault)
+  /// Ends all faults, but starts no node.
   case heal
-  /// Cuts the power of a node, unless it is down.
+  /// Cuts the power of a node if it is running, and keeps it down.
   case crash(NodeID)
   /// Starts a node, unless it is running.
   case start(NodeID)
@@ -30,16 +32,22 @@ package protocol SteppedRun<Node>: AnyObject {
   var history: [OperationRecord] { get }
   /// Whether a violation or a limit has ended the run.
   var hasEnded: Bool { get }
-  /// Whether a client still waits for a response.
-  var isRequestInFlight: Bool { get }
+  /// The nodes that have halted themselves, and that their supervisor will start again.
+  var haltedNodes: [NodeID] { get }
+  /// The faults that have had no effect so far.
+  var ineffectiveFaults: [Fault] { get }
 
+  /// Returns whether the client beside `node` still waits for a response.
+  func awaitsReply(from node: NodeID) -> Bool
   /// Returns the response to the latest request that was sent to `node`; nil if none came in time.
   func lastReply(from node: NodeID) -> ClientReply?
   /// Handles the next event, and returns false if none is due by `time`.
   func handleNextEvent(by time: SimTime) -> Bool
   /// Moves the clock to `time`. No event may be due before it.
   func skip(to time: SimTime)
-  /// Carries out `action` now. The nodes that it names must exist.
+  /// Returns the reason why `fault` cannot begin now, or would do nothing; nil if there is none.
+  func problem(with fault: Fault) -> String?
+  /// Carries out `action` now. Its nodes must exist, and a fault must have no problem.
   func perform(_ action: ClusterAction)
   /// Returns the result. The run cannot continue afterward.
   func conclude() -> RunResult
@@ -48,7 +56,7 @@ package protocol SteppedRun<Node>: AnyObject {
 /// A world whose faults and requests come from its caller. Its trial must have neither, and no
 /// healing.
 @usableFromInline package final class SteppedWorld<Node: SimulatedNode, Observer: WorldObserver> {
-  private var world: World<Node, Observer>
+  var world: World<Node, Observer>
 
   @usableFromInline package init(_ world: consuming World<Node, Observer>) { self.world = world }
 }
@@ -60,14 +68,18 @@ extension SteppedWorld: SteppedRun {
   package var events: UInt64 { world.eventCount }
   package var digest: RunDigest { world.digest }
   package var history: [OperationRecord] { world.history }
-  package var isRequestInFlight: Bool { world.clients.contains { $0.call != nil } }
+  package var haltedNodes: [NodeID] { world.halted.nodes }
 
   package var hasEnded: Bool {
     world.isOver || world.hasObserverFinding || events >= world.trial.eventLimit
   }
 
+  package func awaitsReply(from node: NodeID) -> Bool {
+    slot(beside: node).map { world.clients[$0].call != nil } ?? false
+  }
+
   package func lastReply(from node: NodeID) -> ClientReply? {
-    world.clients.first { $0.script.first == node }?.lastReply
+    slot(beside: node).flatMap { world.clients[$0].lastReply }
   }
 
   package func handleNextEvent(by time: SimTime) -> Bool { world.handleNextEvent(by: time) }
@@ -77,58 +89,30 @@ extension SteppedWorld: SteppedRun {
   package func perform(_ action: ClusterAction) {
     switch action {
     case .isolate(let group): isolate(group)
+    case .inject(let fault): inject(fault)
     case .heal: heal()
-    case .crash(let node): if world.nodes[node.index] != nil { inject(.crash, .nodes([node])) }
+    case .crash(let node): crash(node)
     case .start(let node): if world.nodes[node.index] == nil { start(node) }
     case .send(let command, let node, let timeout): send(command, to: node, timeout: timeout)
     }
   }
 
-  private func isolate(_ group: [NodeID]) {
-    let others = world.nodes.indices.map { NodeID($0) }.filter { !group.contains($0) }
-    inject(.cut, group.count == 1 ? .nodes(group) : .groups([group, others]))
-  }
-
-  private func inject(_ kind: FaultKind, _ target: FaultTarget) {
-    let index = world.trial.faults.faults.count
-    let fault = Fault(id: index + 1, kind, target, at: .at(now))
-    world.trial.faults.faults.append(fault)
-    world.faults.begun.append(false)
-    world.begin(index, trigger: nil)
-  }
-
-  private func heal() {
-    for index in recordEndOfFaults(where: { $0.kind == .cut }) { world.end(index) }
-  }
-
-  private func start(_ node: NodeID) {
-    recordEndOfFaults { $0.kind == .crash && $0.target == .nodes([node]) }
-    world.startIfDown(node, world.machines[node.index].starts)
-  }
-
-  /// Gives the matching faults that have no end yet their duration, and returns their indexes.
-  @discardableResult private func recordEndOfFaults(where matches: (Fault) -> Bool) -> [Int] {
-    var ended: [Int] = []
-    let now = now
-    for (index, fault) in world.trial.faults.faults.enumerated() {
-      guard fault.duration == nil, matches(fault), case .at(let start) = fault.start else {
-        continue
-      }
-      world.trial.faults.faults[index].duration = now - start
-      ended.append(index)
-    }
-    return ended
-  }
-
   private func send(_ command: ClientCommand, to node: NodeID, timeout: SimDuration) {
-    let slot = world.clients.firstIndex { $0.script.first == node } ?? addClient(beside: node)
+    let slot = slot(beside: node) ?? addClient(beside: node)
     let operation = PlannedOperation(command, .at(now))
-    world.trial.clients[slot].operations.append(operation)
+    for index in trial.clients.indices where trial.clients[index].first == node {
+      world.trial.clients[index].operations.append(operation)
+    }
     world.clients[slot].script.timeout = timeout
     world.clients[slot].node = node
     world.clients[slot].lastReply = nil
     world.clients[slot].extra = [command]
     world.call(slot)
+  }
+
+  /// Returns the index of the client beside `node`; nil if it has sent no request yet.
+  private func slot(beside node: NodeID) -> Int? {
+    world.clients.firstIndex { $0.script.id == node.index + 1 }
   }
 
   /// Adds a client with the number of `node`, such as c2 for n2, and returns its index.

@@ -58,6 +58,7 @@ extension World {
       schedule(RareEvent.disk(NodeID(i), work), at: end, .disk, actor: i)
     case .reply(let reply, let request, let logIndex): answer(reply, request, logIndex, from: i)
     case .halt(let reason): halt(i, reason)
+    case .exit(let reason): exit(i, reason)
     case .panic(let site, let message): panic(i, site, message)
     case .reached(let name): reach(point: name, on: NodeID(i))
     case .log(let text): tell("\"\(text)\"", of: i)
@@ -221,7 +222,7 @@ extension NodeEffect {
     case .change: .write
     case .sync, .syncDirectory: .sync
     case .reply: .reply
-    case .read, .halt, .panic, .note, .state, .log, .reached: nil
+    case .read, .halt, .exit, .panic, .note, .state, .log, .reached: nil
     }
   }
 }

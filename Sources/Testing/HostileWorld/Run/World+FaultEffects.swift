@@ -64,7 +64,7 @@ extension World {
 
 extension Fault {
   /// Whether its numbers make the fault do nothing, as for a delay that adds no time.
-  fileprivate var hasNoAmount: Bool {
+  var hasNoAmount: Bool {
     switch kind {
     case .delay, .diskSlow:
       number(.addNs) == 0 && number(.meanNs) == 0 && number(.scalePPM) == 1_000_000

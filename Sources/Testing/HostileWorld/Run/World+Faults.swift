@@ -23,7 +23,9 @@ extension World {
     schedule(.world(.begin(index, trigger: trigger)), at: time, .fault, actor: actor(index))
   }
 
-  func actor(_ index: Int) -> Int { Actors.firstFault + trial.faults.faults[index].id }
+  func actor(_ index: Int) -> Int {
+    min(lastActor, Actors.firstFault + trial.faults.faults[index].id)
+  }
 
   @usableFromInline mutating func handle(_ event: ControlEvent) {
     switch event {
@@ -136,7 +138,7 @@ extension World {
   }
 
   /// The nodes that `target` stands for now.
-  private func resolve(_ target: FaultTarget, trigger: NodeID?) -> NodeSet {
+  func resolve(_ target: FaultTarget, trigger: NodeID?) -> NodeSet {
     switch target {
     case .all: return NodeSet.first(trial.nodes)
     case .nodes(let nodes): return NodeSet(nodes)

@@ -5,7 +5,7 @@ extension World {
 
   @inlinable mutating func startIfDown(_ node: NodeID, _ starts: Int) {
     let i = node.index
-    guard !machines[i].isUp, machines[i].starts == starts,
+    guard !machines[i].isUp, machines[i].starts == starts, !keptDown.contains(node),
       !faults.isHealed || faults.core.contains(node)
     else { return }
     digest.combine(3 &+ UInt64(i) << 8)
@@ -13,6 +13,7 @@ extension World {
     machines[i].draws = Draws(seed: trial.seed, .nodeUser, UInt64(i), UInt64(starts))
     machines[i].starts += 1
     machines[i].isUp = true
+    halted.remove(node)
     machines[i].probe = nil
     machines[i].busyUntil = now
     downNodes?.recordStart(of: node, at: present)
@@ -74,10 +75,19 @@ extension World {
       .start(node, machines[node.index].starts), at: now + downtime, .fault, actor: node.index)
   }
 
-  /// The process ends itself; its supervisor starts it again after a second, as systemd would.
+  /// The time after which a supervisor, such as systemd, starts a process that has halted.
+  static var restartDelay: SimDuration { .seconds(1) }
+
+  /// The process ends itself, and its supervisor starts it again.
   @usableFromInline mutating func halt(_ i: Int, _ reason: String) {
     stop(NodeID(i), .halt, reason)
-    restart(NodeID(i), after: .seconds(1))
+    halted.insert(NodeID(i))
+    restart(NodeID(i), after: Self.restartDelay)
+  }
+
+  /// The process ends itself for good.
+  @usableFromInline mutating func exit(_ i: Int, _ reason: String) {
+    stop(NodeID(i), .halt, reason)
   }
 
   /// The subject contradicts itself: the run is over.

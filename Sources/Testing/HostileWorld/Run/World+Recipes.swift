@@ -68,7 +68,7 @@ extension World {
 
   /// A node stops, takes an option's new value, and starts again.
   mutating func upgrade(_ index: Int, _ node: NodeID) {
-    guard !faults.isHealed else { return }
+    guard !faults.isHealed, !faults.calledOff.contains(index) else { return }
     let fault = trial.faults.faults[index]
     let i = node.index
     let isKnown = Node.set(fault.words[0], to: fault.number(.value), in: &options[i])
@@ -81,7 +81,7 @@ extension World {
   /// The `number`-th extra operation arrives at a node in turn, and the next is scheduled. Extra
   /// operations use keys of their own and are no part of the history.
   mutating func overload(_ index: Int, _ number: Int) {
-    guard !faults.isHealed, let asked = asked.isEmpty ? nil : asked else { return }
+    guard !faults.isHealed, !faults.calledOff.contains(index), !asked.isEmpty else { return }
     let fault = trial.faults.faults[index]
     let node = asked[number % asked.count]
     let key = 1_000_000 + fault.id
@@ -171,17 +171,26 @@ extension World {
     asked = core.nodes
     for i in faults.active.indices { faults.active[i].spare(core) }
     refresh()
-    for i in machines.indices { machines[i].armed.removeAll() }
-    for node in core.nodes { machines[node.index].storage.failingSyncs = 0 }
-    hasArmed = false
+    disarmFaults(sparing: core)
     for node in core.nodes where !machines[node.index].isUp { restart(node, after: .zero) }
     if recorder.isOn { cause = recorder.add(.healed, at: now) }
     observer.healed(core: core, at: now)
     beginRecovery()
   }
 
+  /// Cancels all crashes that wait for a step, and the failures of the next syncs of `core`.
+  mutating func disarmFaults(sparing core: NodeSet) {
+    for i in machines.indices { machines[i].armed.removeAll() }
+    for node in core.nodes { machines[node.index].storage.failingSyncs = 0 }
+    hasArmed = false
+  }
+
   /// All clients were served and whatever was under way has come to rest.
   @usableFromInline mutating func settle() {
+    if eventualChecks.contains(where: \.isWaiting) {
+      let next = now + EventualCheck<Node>.pollInterval
+      return schedule(.world(.settled), at: next, .control, actor: Actors.firstFault - 1)
+    }
     if let healing = trial.healing, healing.settling > .zero, observer.isUnsettled,
       now < SimTime.zero + trial.duration + healing.limit + longestEventualDelay
     {

@@ -50,6 +50,12 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline var asked: [NodeID]
   var answeredLate: Set<Int> = []
   var tieDraws: Draws
+  /// The nodes that have halted themselves, and have not started since.
+  @usableFromInline var halted: NodeSet = NodeSet()
+  /// The nodes that a `SteppedWorld` has crashed, which no supervisor starts again.
+  @usableFromInline var keptDown: NodeSet = NodeSet()
+  /// The last actor of the agenda. The faults that a `SteppedWorld` adds share it.
+  let lastActor: Int
   /// Nil unless the nodes that are down at once are limited.
   @usableFromInline var downNodes: DownNodes?
   /// A check of all nodes after a step of one. A node that is down is nil.
@@ -79,6 +85,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     self.options = each
     let ids = (0..<trial.nodes).map { NodeID($0) }
     agenda = Agenda(actorCount: Actors.count(trial))
+    lastActor = Actors.count(trial) - 1
     nodes = ContiguousArray(repeating: nil, count: trial.nodes)
     for id in ids { machines.append(Machine(id, trial)) }
     io = NodeIO(id: NodeID(0), members: Array(ids[..<trial.members]))
@@ -188,6 +195,8 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
       }
     } else if eventCount >= trial.eventLimit {
       verdict = .undecided("reached the limit of \(trial.eventLimit) events")
+    } else if storm == nil, let reason = unjudgedEventualCheck {
+      verdict = .undecided(reason)
     }
     for from in 0..<trial.nodes {
       for to in 0..<trial.nodes {
