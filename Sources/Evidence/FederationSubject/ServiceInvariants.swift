@@ -38,6 +38,8 @@ public struct ServiceInvariants: WorldObserver {
   private var imports: [UInt64?]
   /// Clusters whose own time may not have passed.
   private var slow = NodeSet()
+  /// By cluster, the end of the last fault that has stalled its process, and so kept it silent.
+  private var stalledUntil: [SimTime]
   /// Mail may arrive from who is gone, or not from who is there.
   private var (hasLateMail, hasLostMail) = (false, false)
 
@@ -48,6 +50,7 @@ public struct ServiceInvariants: WorldObserver {
     let withdrawn = options.varied(by: trial).variation[.withdraws] == nil ? 0 : 1
     serving = UInt64(1) << UInt64(trial.members - withdrawn) - (hasHub ? 2 : 1)
     upSince = Array(repeating: .zero, count: trial.members)
+    stalledUntil = Array(repeating: .zero, count: trial.members)
     downSince = Array(repeating: nil, count: trial.members)
     named = Array(repeating: 0, count: trial.members)
     imports = Array(repeating: nil, count: trial.members)
@@ -65,9 +68,13 @@ public struct ServiceInvariants: WorldObserver {
   }
 
   public mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) {
+    for node in nodes.nodes where fault.kind == .pause || fault.kind == .slowCPU {
+      let end = fault.duration.map { time + $0 } ?? .distantFuture
+      stalledUntil[node.index] = max(stalledUntil[node.index], end)
+    }
     switch fault.kind {
-    case .delay, .duplicate, .clog, .swizzle: hasLateMail = true
-    case .cut, .loss, .corrupt: hasLostMail = true
+    case .delay, .duplicate, .clog, .swizzle, .bandwidth: hasLateMail = true
+    case .cut, .loss, .corrupt, .filter: hasLostMail = true
     case .crash, .crashAtStep, .restart: break
     default: slow = NodeSet(bits: slow.bits | nodes.bits)
     }
@@ -89,7 +96,7 @@ public struct ServiceInvariants: WorldObserver {
     // Who hears of nobody names all: it may be cut off itself.
     let others = downSince.indices.filter { $0 != node.index }
     let hearsSomebody = others.contains {
-      downSince[$0] == nil && time - upSince[$0] > Self.withdrawal
+      downSince[$0] == nil && time - max(upSince[$0], stalledUntil[$0]) > Self.withdrawal
     }
     guard hearsSomebody, !hasLostMail else { return }
     for other in others {
