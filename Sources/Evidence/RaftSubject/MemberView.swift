@@ -10,6 +10,8 @@ package struct MemberView: Sendable {
   package private(set) var state: ConsensusProbe
   /// The member's probe; nil until it has synced the files that it found.
   package private(set) var probe: ConsensusProbe?
+  /// The voters of the configuration that the member has applied.
+  package private(set) var voters: NodeSet
   /// A number that increases whenever anything else in this view changes.
   package private(set) var version: UInt64 = 0
   /// The index of the last compacted entry, whose term is still known.
@@ -28,6 +30,7 @@ package struct MemberView: Sendable {
       commit: node.member.node.commit.rawValue, lastIndex: node.member.node.lastIndex.rawValue,
       applied: node.member.appliedIndex.rawValue)
     revision = node.member.store.revision
+    voters = NodeConfiguration(node.member.node.configuration).voters
     readLog(of: node.member.node)
     update(from: &node)
   }
@@ -39,7 +42,8 @@ package struct MemberView: Sendable {
   package mutating func update(from node: inout RaftUnderTest) {
     store = node.member.store
     if let current = node.probe, current != probe {
-      (probe, state) = (current, current)
+      // Only applying an entry or a snapshot changes the voters, and both change the probe.
+      (probe, state, voters) = (current, current, node.told.configuration.voters)
       version += 1
     }
     if node.member.store.revision != revision {

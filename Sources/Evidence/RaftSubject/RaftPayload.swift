@@ -11,6 +11,8 @@ public struct RaftPayload: SimPayload {
     case raft(Message, StateSnapshot?, [Entry])
     /// The snapshot message with this number arrived whole.
     case snapshotArrived(UInt64)
+    /// The sender refuses the receiver's connections, because that member was removed.
+    case memberRemoved
   }
 
   /// Its fields are behind one pointer: on its way an event is moved and copied often. They lie
@@ -20,6 +22,7 @@ public struct RaftPayload: SimPayload {
     let state: StateSnapshot?
     let journal: [Entry]
     let arrived: UInt64?
+    let isRemoval: Bool
     let number: UInt64
     let life: UInt32
     let peerLife: UInt32?
@@ -28,8 +31,13 @@ public struct RaftPayload: SimPayload {
       switch content {
       case .raft(let message, let state, let journal):
         (self.message, self.state, self.journal, arrived) = (message, state, journal, nil)
+        isRemoval = false
       case .snapshotArrived(let number):
         (message, state, journal, arrived) = (Message(.hup), nil, [], number)
+        isRemoval = false
+      case .memberRemoved:
+        (message, state, journal, arrived) = (Message(.hup), nil, [], nil)
+        isRemoval = true
       }
       self.number = number
       self.life = life
@@ -43,13 +51,15 @@ public struct RaftPayload: SimPayload {
     fields = Fields(content, number, life, peerLife)
   }
 
-  /// Raft's message, if `arrived` is nil.
+  /// Raft's message, if `arrived` is nil and it is no removal.
   var message: Message { fields.message }
   /// The state machine that goes with a snapshot, and the entries that it came from.
   var state: StateSnapshot? { fields.state }
   var journal: [Entry] { fields.journal }
   /// The number of the snapshot message that arrived whole, if it tells of one.
   var arrived: UInt64? { fields.arrived }
+  /// Whether it tells the receiver that it was removed from the cluster.
+  var isRemoval: Bool { fields.isRemoval }
   /// Numbers what a life of its sender sent. Connections deliver a message once, so a receiver
   /// drops a forwarded request that it has seen.
   var number: UInt64 { fields.number }
@@ -63,12 +73,13 @@ public struct RaftPayload: SimPayload {
   }
 
   public var kindName: String {
-    fields.arrived == nil ? fields.message.type.text : "snapshotArrived"
+    if fields.isRemoval { return "memberRemoved" }
+    return fields.arrived == nil ? fields.message.type.text : "snapshotArrived"
   }
 
   /// The term and log position of the message, with its other fields where they are set.
   public var traceDetail: String {
-    guard fields.arrived == nil else { return "" }
+    guard fields.arrived == nil, !fields.isRemoval else { return "" }
     let message = fields.message
     var text = "term=\(message.term.rawValue)"
     if message.index.rawValue > 0 {
@@ -125,4 +136,11 @@ extension [UInt8] {
       body(word)
     }
   }
+}
+
+/// A snapshot that came from another member.
+struct IncomingSnapshot: Sendable {
+  var state: StateSnapshot
+  /// The entries that make its state.
+  var journal: [Entry]
 }

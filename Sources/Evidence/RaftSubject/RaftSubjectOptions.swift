@@ -53,6 +53,10 @@ public struct RaftSubjectOptions: Sendable {
   public var hostMutations = HostMutations()
   public var storeMutations = StoreMutations()
 
+  /// Whether a `TestCluster` drives the member. Its operator then gets etcd's own answers: a
+  /// transfer ends once its target leads, and a removed member exits.
+  package var isScripted: Bool = false
+
   public init() {}
 
   /// The time after which a silent leader is suspected, at least.

@@ -100,7 +100,11 @@ extension RaftUnderTest {
       guard member.problem(ofTransferTo: node.member) == nil else {
         return io.reply(.refused, to: request.id)
       }
-      io.reply(.done, to: request.id)
+      if options.isScripted {
+        operatorState.transfers.append((request.id, node.member))
+      } else {
+        io.reply(.done, to: request.id)
+      }
       return member.transferLeadership(
         to: node.member, at: io.now, books: &books, output: &output)
     case "campaign":

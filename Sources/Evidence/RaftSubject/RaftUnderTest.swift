@@ -43,6 +43,7 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
   private(set) var waitedSince = 0
   private var syncs = (before: 0, last: 0)
   var requests = PendingRequests()
+  var operatorState: OperatorState = OperatorState()
   var files: MemberFiles
   /// The sync of what it found at its start, while that is under way.
   var opening: DiskTicket?
@@ -109,6 +110,7 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
       io.panic("start", failure)
     }
     if recovered.isNew || isStopped { begin(&io) } else { opening = io.sync(WriteAheadLog.file) }
+    if isStopped { stopAfterRemoval(&io) }
   }
 
   mutating func begin(_ io: inout NodeIO<RaftPayload>) {
@@ -197,6 +199,10 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
       endSnapshot(at: outgoing.firstIndex { $0.number == number }, succeeded: true, io.now)
       return false
     }
+    if payload.isRemoval {
+      learnOfRemoval(&io)
+      return false
+    }
     if payload.isForwarded, !deliveries.isFirst(payload, from: sender, to: life) {
       io.mark(.copyDropped)
       return false
@@ -240,7 +246,7 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
         endSnapshot(at: late, succeeded: false, io.now)
       }
       setSnapshotTimer(&io)
-    case Timer.removed: isStopped = true
+    case Timer.removed: stopAfterRemoval(&io)
     default: break
     }
   }
@@ -300,6 +306,7 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
     if hasInstalled { tellContent(&io) }
     if let failure = member.failure { return stop(after: failure, &io) }
     if hasResponses { answer(&io) }
+    if options.isScripted { followUpOnCommands(&io) }
     if !output.messages.isEmpty { sendMessages(&io) }
     if output.sync != nil { persist(&io) }
     if !output.appends.isEmpty { persistAppends(&io) }
@@ -375,15 +382,8 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
       isBackendDue = true
       io.setTimer(Timer.backend, after: options.backendInterval)
     }
-    if output.isRemoved { io.setTimer(Timer.removed, after: .seconds(1)) }
+    if output.isRemoved { learnOfRemoval(&io) }
   }
-}
-
-/// A snapshot that came from another member.
-struct IncomingSnapshot: Sendable {
-  var state: StateSnapshot
-  /// The entries that make its state.
-  var journal: [Entry]
 }
 
 extension Disk {

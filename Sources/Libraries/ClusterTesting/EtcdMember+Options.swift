@@ -13,6 +13,11 @@ extension EtcdMember {
     public var preVote: Bool
     /// Whether a leader steps down when it no longer hears from a quorum.
     public var checkQuorum: Bool
+    /// The most bytes of entries in one append, which always has at least one entry. With 0, a
+    /// follower receives entries one by one.
+    public var maxSizePerMessage: Int = 1 << 20
+    /// Whether a `TestCluster` drives the members.
+    var isScripted: Bool = false
     /// The known bugs with which fedsim's own tests check that the trials find them.
     package var mutants: [Mutant] = []
     /// The internal limits that a trial has changed.
@@ -30,10 +35,13 @@ extension EtcdMember {
 
     private var heartbeat: SimDuration { heartbeatInterval ?? electionTimeout / 10 }
 
-    /// The reason why etcd would not start with these timers; nil if it would.
+    /// The reason why etcd would not start with these settings; nil if it would.
     var problem: String? {
       guard .milliseconds(5) ... .seconds(50) ~= electionTimeout else {
         return "electionTimeout is \(electionTimeout.text), must be 5 ms to 50 s"
+      }
+      guard maxSizePerMessage >= 0 else {
+        return "maxSizePerMessage is \(maxSizePerMessage), must be 0 or more"
       }
       let allowed = min(.milliseconds(1), electionTimeout / 10)...electionTimeout / 5
       guard !allowed.contains(heartbeat) else { return nil }
@@ -48,6 +56,8 @@ extension EtcdMember {
       options.electionTicks = Int(electionTimeout.nanoseconds / heartbeat.nanoseconds)
       options.preVote = preVote
       options.checkQuorum = checkQuorum
+      options.maxSizePerMessage = UInt64(maxSizePerMessage)
+      options.isScripted = isScripted
       for word in overrides { _ = RaftUnderTest.set(word.name, to: word.value, in: &options) }
       return options
     }

@@ -6,8 +6,11 @@ extension EtcdMember: PreparedSubject {
     var preparation = SubjectPreparation<EtcdMember>(
       runs: defaultClusterRuns, configuration: configuration)
     preparation.stateVersion = { $0.view.version }
-    // With etcd's default, a test can read the whole log.
-    preparation.adaptToScript = { $0.overrides.append(OptionWord("snapshotEvery", 100_000)) }
+    preparation.adaptToScript = { options in
+      options.isScripted = true
+      // With etcd's default, a test can read the whole log.
+      options.overrides.append(OptionWord("snapshotEvery", 100_000))
+    }
     preparation.problemWithRequest = problem(withRequest:)
     return preparation
   }

@@ -34,6 +34,10 @@ public struct EtcdMember: SimulatedNode {
   /// The index of the last entry in the member's log.
   public var lastIndex: UInt64 { view.state.lastIndex }
 
+  /// The members that vote, in the configuration that this member has applied. A learner and a
+  /// spare that waits to be added are not among them.
+  public var voters: [NodeID] { view.voters.nodes }
+
   /// Returns the term of the log entry at `index`; nil if the log does not reach that far, or a
   /// snapshot has replaced the entry.
   public func term(at index: UInt64) -> UInt64? { view.term(at: index) }
