@@ -10,6 +10,8 @@ extension FederationUnderTest {
     let number: Int
     switch request.command {
     case .get(let key), .put(let key, _): number = key % options.objects
+    case .admin(let name, _, let value) where options.isScripted:
+      return takeStep(named: name, object: Int(value), for: request.id, &io)
     default: return io.reply(.unsupported, to: request.id)
     }
     let key = KeyID(UInt32(catalogue.clusterCount + number))
@@ -84,8 +86,7 @@ extension FederationUnderTest {
 
   /// Deletes the objects with which this cluster exports its service.
   mutating func deleteServiceExport(_ io: inout NodeIO<AgentPayload>) {
-    let keys = service?.export(from: agent.cluster, counter: 1).map(\.key) ?? []
-    let left = keys.filter {
+    let left = exportKeys.filter {
       store.record(of: $0)?.value.isRemoval == false && !hasPendingWrite($0)
     }
     guard !left.isEmpty else { return }
@@ -93,7 +94,10 @@ extension FederationUnderTest {
     commit(left.map { .delete($0) }, .nobody, &io)
   }
 
-  private func hasPendingWrite(_ key: KeyID) -> Bool {
+  /// The keys of the objects with which this cluster exports its service; none for a hub.
+  var exportKeys: [KeyID] { service?.export(from: agent.cluster, counter: 1).map(\.key) ?? [] }
+
+  func hasPendingWrite(_ key: KeyID) -> Bool {
     commits.contains { $0.mutations.contains { $0.key == key } }
   }
 

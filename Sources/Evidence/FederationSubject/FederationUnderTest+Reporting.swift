@@ -66,8 +66,7 @@ extension FederationUnderTest {
   /// Resolves the service, checks one endpoint policy (F6), and reports the answer and the import.
   mutating func checkAndReportServiceLookup(_ io: inout NodeIO<AgentPayload>) {
     guard let service else { return }
-    let lost =
-      options.mutant == .deadEndpoints ? ClusterSet() : agent.unreachableSources(at: io.now)
+    let lost = lostClusters(at: io.now)
     let answer = service.answer(from: agent.cluster, store, lost: lost)
     // Rotate through the client clusters, because a local client would always get this cluster.
     let round = Int(io.now.nanoseconds / TrialService.interval.nanoseconds).magnitude

@@ -1,6 +1,7 @@
 import FedsimFederation
 import FedsimHostileWorld
 import FedsimKeyValue
+import FedsimSimKernel
 
 // The state that users' invariants can read through `ClusterTesting`.
 extension FederationUnderTest {
@@ -20,12 +21,24 @@ extension FederationUnderTest {
     return Int64(bitPattern: value.identity) >> (options.workload(number) == nil ? 0 : 8)
   }
 
-  /// The revision of the store, from which all state in this extension follows.
+  /// The revision of the store, from which all state in this extension but a lookup follows.
   package var revision: UInt64 { UInt64(store.revision.rawValue) }
 
   /// The clusters of which the store has endpoints of the service.
-  package var discoveredClusters: [NodeID] {
-    let clusters = service?.answer(from: agent.cluster, store, lost: ClusterSet())
+  package var discoveredClusters: [NodeID] { clusters(withEndpointsBesides: ClusterSet()) }
+
+  /// The clusters that a lookup of the service returns here.
+  package var resolvedClusters: [NodeID] {
+    clusters(withEndpointsBesides: lostClusters(at: lastEventTime))
+  }
+
+  /// Returns the clusters that this one considers unreachable.
+  func lostClusters(at now: SimTime) -> ClusterSet {
+    options.mutant == .deadEndpoints ? ClusterSet() : agent.unreachableSources(at: now)
+  }
+
+  private func clusters(withEndpointsBesides lost: ClusterSet) -> [NodeID] {
+    let clusters = service?.answer(from: agent.cluster, store, lost: lost)
     return clusters?.members.map { NodeID(Int($0.index)) } ?? []
   }
 }

@@ -27,6 +27,8 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
   private let agentCatalogue: ObjectCatalogue
   let service: TrialService?
   var reportedImports: UInt64?
+  /// The time of the last event, by the cluster's own clock.
+  private(set) var lastEventTime: SimTime
   let setup: FederationSetup
   var agent: FederationAgent
   var store = Store()
@@ -66,6 +68,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
   ) {
     self.id = id
     self.options = options
+    lastEventTime = io.now
     let count = peers.count + 1
     (catalogue, service) = options.content(of: count)
     var agentCatalogue = catalogue
@@ -121,8 +124,10 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
       editCopyManually(&io)
     }
     guard let service else { return }
-    let counter = UInt64(io.incarnation + 1)
-    if !isServiceWithdrawalDue(at: io.now) {
+    if options.isScripted {
+      if !hasEverExported(in: transactions) { commit(scriptedExport, .nobody, &io) }
+    } else if !isServiceWithdrawalDue(at: io.now) {
+      let counter = UInt64(io.incarnation + 1)
       commit(service.export(from: ClusterID(id.index), counter: counter), .nobody, &io)
     }
     io.setTimer(Self.serviceTimer, after: TrialService.interval)
@@ -165,6 +170,7 @@ public struct FederationUnderTest: SimulatedNode, Sendable {
   public mutating func step(
     _ event: NodeEvent<AgentPayload>, io: inout NodeIO<AgentPayload>
   ) {
+    lastEventTime = io.now
     switch event {
     case .message(let payload, let peer):
       if case .renewal = payload.message, givenUp.contains(ClusterID(peer.index)) { return }

@@ -16,6 +16,7 @@ extension FederatedCluster: PreparedSubject {
       let held = objects.compactMap { key in cluster.value(ofObject: key).map { "k\(key) = \($0)" }
       }
       return "holds [\(held.joined(separator: ", "))], has discovered \(cluster.discoveredClusters)"
+        + ", resolves to \(cluster.resolvedClusters)"
     }
     preparation.adaptToScript = { $0.isScripted = true }
     preparation.problemWithRequest = problem(withRequest:)
@@ -104,6 +105,11 @@ extension FederatedCluster {
   private static func problem(withRequest command: ClientCommand) -> String? {
     if let key = command.key, !objects.contains(key) {
       return "the key is \(key), must be an object from 0 to \(objects.count - 1)"
+    }
+    if case .admin(FederationStep.deleteObject.rawValue, _, let object) = command,
+      !objects.contains(Int(object))
+    {
+      return "the object is \(object), must be 0 to \(objects.count - 1)"
     }
     guard let value = command.written, Int32(exactly: value) == nil else { return nil }
     return "the value is \(value), must fit into an Int32"

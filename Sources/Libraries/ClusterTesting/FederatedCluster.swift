@@ -21,6 +21,7 @@ public struct FederatedCluster: SimulatedNode {
   @CopyOnWrite private var cluster: FederationUnderTest
 
   var revision: UInt64 { cluster.revision }
+  var resolvedClusters: [NodeID] { cluster.resolvedClusters }
 
   /// Returns whether this cluster accepts the writes of `object`. A hub is n1 and owns all objects.
   /// Without a hub, the clusters own them in turn.
@@ -31,8 +32,8 @@ public struct FederatedCluster: SimulatedNode {
   public func value(ofObject object: Int) -> Int64? { cluster.value(ofObject: object) }
 
   /// The clusters of which this one holds endpoints of the trial's service, whether or not they can
-  /// be reached. Every cluster except a hub exports the service. The list is empty under `hubPull`
-  /// and `hubPush`, which do not share services.
+  /// be reached; `resolve(from:)` is a lookup. Every cluster except a hub exports the service. The
+  /// list is empty under `hubPull` and `hubPush`, which do not share services.
   public var discoveredClusters: [NodeID] { cluster.discoveredClusters }
 
   /// Whether this cluster exports the service now. Some trials delete the last cluster's export.
