@@ -5,7 +5,7 @@ import XCTest
 /// the others copy them later.
 final class FederationExamples: XCTestCase {
   private let regions: TrialRegions = ["us-east-1", "eu-west-1", "ap-northeast-1"]
-  private let (virginia, tokyo) = (NodeID(0), NodeID(2))
+  private let (virginia, ireland, tokyo) = (NodeID(0), NodeID(1), NodeID(2))
 
   func testACutOffClusterServesAStaleCopyAndThenConverges() throws {
     var clusters = try TestCluster(
@@ -22,6 +22,24 @@ final class FederationExamples: XCTestCase {
     clusters.heal()
     try clusters.run(
       until: { $0.allSatisfy { $0.value(ofObject: 0) == 2 } }, within: .seconds(5))
+  }
+
+  /// A service fails over as soon as the other clusters notice that one has fallen silent.
+  func testAServiceFailsOverToAnotherCluster() throws {
+    var clusters = try TestCluster(
+      FederatedCluster.self, options: .init(.peerWatch), regions: regions)
+    try clusters.withdraw(from: tokyo)
+    try clusters.run(for: .seconds(2))
+    XCTAssertEqual(clusters.resolve(from: tokyo), [virginia, ireland])
+
+    // Until its watch times out, Tokyo sends clients to a cluster that is down.
+    clusters.crash(virginia)
+    XCTAssertEqual(clusters.resolve(from: tokyo), [virginia, ireland])
+    try clusters.run(until: { $0.resolve(from: tokyo) == [ireland] }, within: .seconds(4))
+
+    clusters.restart(virginia)
+    try clusters.run(
+      until: { $0.resolve(from: tokyo) == [virginia, ireland] }, within: .seconds(5))
   }
 
   /// Without consensus, two writers could conflict. Each object therefore has one owner.

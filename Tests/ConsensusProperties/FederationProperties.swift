@@ -11,14 +11,16 @@ final class FederationProperties: XCTestCase {
     _ property: Property, under strategy: FederatedCluster.Strategy,
     faults: [FaultKind] = FaultKind.defaults, function: String = #function
   ) throws {
-    try simulate(
-      FederatedCluster.self, options: .init(strategy), runs: 1, invariants: [property],
+    let summary = try simulate(
+      FederatedCluster.self, options: .init(strategy), runs: 3, invariants: [property],
       function: function
     ) {
       ($0.regions, $0.faultKinds) = (.any(3), faults)
-      // Other tests check determinism, which would run the only trial twice.
+      // Other tests check determinism, which would run a trial twice.
       $0.checks.remove(.deterministic)
     }
+    // Some trials only lose a few messages, so a single seed may have no fault.
+    if summary.runs > 1 { XCTAssertGreaterThanOrEqual(summary.counts.faultsBegun, 3, function) }
   }
 
   func testEveryClusterDiscoversExactlyTheExporters() throws {

@@ -96,7 +96,7 @@ final class RaftProperties: XCTestCase {
   /// Raft is safe under any timing, but makes progress only once a majority can communicate.
   private var recovery: Property {
     .eventually("a leader is elected", within: .seconds(10), showing: \.role) { members in
-      members.contains(where: \.isLeader)
+      members.contains { $0.isLeader }
     }
   }
 
