@@ -20,7 +20,7 @@ final class ClusterGuideTests: XCTestCase {
     let folder = Repository.root.appending(path: "Tests/ClusterTestingTests/Fixtures")
     defer { try? FileManager.default.removeItem(at: folder) }
     let oneLeader = ClusterInvariant<EtcdMember>.always("one leader", showing: \.term) { members in
-      members.count(where: \.isLeader) <= 1
+      members.count { $0.isLeader } <= 1
     }
     try simulate(EtcdMember.self, options: .init(), invariants: [oneLeader]) {
       $0.regions = ["us-east-1", "us-west-2", "eu-west-1"]
@@ -29,12 +29,12 @@ final class ClusterGuideTests: XCTestCase {
 
   func testACutOffLeaderLosesItsWrite() throws {
     var etcd = try TestCluster(EtcdMember.self, options: .init(), members: 3)
-    try etcd.run(until: { $0.contains(where: \.isLeader) }, within: .seconds(5))
-    let old = try XCTUnwrap(etcd.nodes.first(where: \.isLeader)).id
+    try etcd.run(until: { $0.contains { $0.isLeader } }, within: .seconds(5))
+    let old = try XCTUnwrap(etcd.nodes.first { $0.isLeader }).id
     etcd.isolate(old)
     XCTAssertNil(try etcd.send(.put(key: 0, value: 1), to: old))  // There is no answer.
     try etcd.run(for: .seconds(4))
-    let new = try XCTUnwrap(etcd.nodes.first(where: \.isLeader)).id
+    let new = try XCTUnwrap(etcd.nodes.first { $0.isLeader }).id
     XCTAssertEqual(try etcd.send(.put(key: 0, value: 2), to: new), .done)
     etcd.heal()
     try etcd.run(for: .seconds(1))

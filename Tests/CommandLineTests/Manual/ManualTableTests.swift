@@ -79,6 +79,7 @@ final class ManualTableTests: XCTestCase {
         "`\(kind.rawValue)`",
         FaultKind.diskErrors.contains(kind) ? "With `handlesDiskErrors`" : isDefault,
         kind.rule.summary.prefix(1).uppercased() + kind.rule.summary.dropFirst() + ".",
+        numbers(of: kind),
       ]
     }
     var configuration = SimulationConfiguration()
@@ -104,7 +105,8 @@ final class ManualTableTests: XCTestCase {
       [
         example,
         "## Settings\n\nThe closure of `simulate` changes these. Its argument `runs` is 4,000 "
-          + "by default, and 300 in a debug build.\n\n"
+          + "by default, and 300 in a debug build. [etcd and a federation](clusters.md) have "
+          + "defaults of their own.\n\n"
           + table(
             ["Setting", "Default", "Meaning"],
             try settings(
@@ -114,9 +116,47 @@ final class ManualTableTests: XCTestCase {
           + table(
             ["`SteadyStateLimits`", "Default", "Meaning"],
             try settings(of: SteadyStateLimits(), in: "Invariants/Timely/SteadyStateLimits")),
-        "## Faults\n\nThe [reference](reference.md#faults) says what some of them need.\n\n"
-          + table(["`FaultKind`", "Default", "Effect"], faults),
+        "## Faults\n\n"
+          + table(["`FaultKind`", "Default", "Effect", "`numbers` and their defaults"], faults),
+        Self.faultArguments,
       ])
+  }
+
+  private static let faultArguments: String = """
+    ### Targets, numbers and words
+
+    A target is `.all`, `.nodes([n1])`, `.links([Link(from: n1, to: n2)])`, `.regions([0])` for
+    the first region, `.groups([[n1], [n2, n3]])` for the links between groups, `.trigger` for the
+    node at which a trigger fired, or `.leader`. Without a probe, as in a federation, the leader is
+    the node that last served a client.
+
+    A number that ends in `Ns` is in nanoseconds, and one that ends in `PPM` in parts per million.
+    For example, `numbers: [.stepNs: -2_000_000_000]` steps a wall clock back by two seconds.
+    `scalePPM` multiplies a latency, `addNs` adds a fixed time, and `meanNs` a random one. `delay`,
+    `clockDrift`, `clockStep` and `clockJump` do nothing without an amount. With `[.power: 0]`,
+    only the process crashes. A fault of links also takes `direction`, which on nodes is 1 for
+    inbound and 2 for outbound messages only.
+
+    The `words` of a `filter` are kinds of messages, as diagrams name them. etcd's are those of its
+    Raft library, such as `MsgApp` and `MsgVote`. The words of `crashAtStep` are `before` or
+    `after`; then `send`, `write`, `sync`, `reply` or `timer`; and optionally the handler, which is
+    `message`, `timer`, `disk`, `client` or `start`.
+
+    Timers follow a clock's drift, jump and freeze, but not its step. `bandwidth` counts each
+    message's `wireBytes`. `diskFull` loses writes that grow a file and fails the next sync; with a
+    `count`, it fails that many syncs on a disk with room (`syncFailure`). `diskReadError` does not
+    affect the `image`.
+
+    In generated trials, `restart` never occurs, and `admin` needs `commands`. `filter` needs a
+    profile's `messageKinds`, `upgrade` its `options` and `SimulatedNode.set`, and `diskLies` the
+    budget `.beyond`.
+
+    """
+
+  /// Returns the numbers that faults of `kind` take, except those that all faults of links share.
+  private func numbers(of kind: FaultKind) -> String {
+    let own = kind.rule.numbers.filter { $0.parameter != .moment && $0.parameter != .direction }
+    return own.map { "`\($0.parameter.rawValue)` \($0.byDefault)" }.joined(separator: ", ")
   }
 
   // MARK: Defaults
