@@ -64,4 +64,14 @@ package struct RowFinding {
   package var lastOutage: Int64?
 
   package var cause: RootCause? { diagnosis?.cause }
+
+  /// Whether the figure holds in every region, but its cause is a trip to one of them, which the
+  /// clients there do not make.
+  package var blamesTripOfOneRegion: Bool {
+    guard figure.isEverywhere, figure.region != nil, place == .ofFigure else { return false }
+    switch cause?.detail {
+    case .leg(.hop, _, _), .leaderTrip, .apiServerTrip: return true
+    default: return false
+    }
+  }
 }

@@ -37,6 +37,9 @@ struct Statement {
   func claim(for finding: RowFinding) -> Claim {
     var claim = Claim(
       clause: "", reason: finding.diagnosis.map { Reason($0, in: outcome) }, period: finding.period)
+    if finding.blamesTripOfOneRegion {
+      claim.link = "; in \(shortName(finding.figure.region ?? "")), that is "
+    }
     if let rival = finding.rival {
       addContrast(of: finding, with: rival, to: &claim)
       return claim

@@ -6,8 +6,8 @@ import XCTest
 
 @testable import FedsimReporting
 
-/// The price in the verdict of a comparison sets the same clients in two designs side by side.
-final class PriceTests: XCTestCase {
+/// The verdict of a comparison gives a cause or a price only for the clients that have it.
+final class VerdictScopeTests: XCTestCase {
   /// Pauses of the leader, in which no request is answered, and then its crash.
   private static let scenario: String = """
     format: fedsim.scenario/1
@@ -23,6 +23,25 @@ final class PriceTests: XCTestCase {
       - { at: 20s, every: 20s, times: 5, for: 3s, kind: pause, target: leader }
       - { at: 140s, for: 30s, kind: crash, target: leader }
     """
+
+  func testATripToOneRegionIsNotTheCauseInEveryRegion() throws {
+    try LongRun.require()
+    let text = """
+      format: fedsim.scenario/1
+      duration: 10s
+      regions: [{ name: a, rtt: { b: 70ms, c: 70ms } }, { name: b, rtt: { c: 70ms } }, c]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { preset: clustermesh }
+      services: [{ name: shop, endpoints: { a: 2, b: 2, c: 2 } }]
+      load: [{ from: [a, b, c], operation: call, service: shop, arrivals: { poisson: 20/s } }]
+      """
+    let outcomes = try ["all", "localFirst"].map {
+      try simulate(yaml: text, ["endpointChoice=" + $0])
+    }
+    let lead = ReportSummary(outcomes).verdict(isBrief: false).findings[0].text
+    let match = lead.firstMatch(of: /in every region .*; in (\w), that is .* trip to shop in (\w)/)
+    XCTAssertNotEqual(try XCTUnwrap(match, lead).1, match?.2, lead)
+  }
 
   func testAPriceHasTheClearlyLowerFigureOfTheRivalAndFollowsTheLeaderChanges() throws {
     try LongRun.require()
