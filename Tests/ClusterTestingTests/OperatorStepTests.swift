@@ -29,7 +29,7 @@ final class OperatorStepTests: XCTestCase {
     XCTAssertEqual(try etcd.send(.put(key: 0, value: 1), to: n2), .done)
   }
 
-  func testARemovedMemberStopsForGood() throws {
+  func testARemovedMemberStopsAndCannotRestart() throws {
     for removed in [n1, n2] {
       var etcd = try ledByN1()
       XCTAssertEqual(try etcd.send(command("remove", removed), to: n1), .done)
@@ -60,6 +60,21 @@ final class OperatorStepTests: XCTestCase {
     XCTAssertEqual(etcd.nodes.map(\.voters), Array(repeating: [n1, n2, n3], count: 4))
     XCTAssertEqual(try etcd.send(command("remove", spare), to: n1), .done)
     try etcd.run(until: { $0[spare] == nil }, within: .seconds(2))
+  }
+
+  /// A learner never campaigns, so only its attempts to reconnect reach its former peers.
+  func testALearnerThatMissesItsRemovalStopsWhenItReconnects() throws {
+    for isCrashed in [false, true] {
+      var etcd = try ledByN1(spares: 1)
+      XCTAssertEqual(try etcd.send(command("addLearner", spare), to: n1), .done)
+      try etcd.run(for: .seconds(1))
+      if isCrashed { etcd.crash(spare) } else { etcd.isolate(spare) }
+      XCTAssertEqual(try etcd.send(command("remove", spare), to: n1), .done)
+      try etcd.run(for: .seconds(3))
+      if isCrashed { etcd.restart(spare) } else { etcd.heal() }
+      XCTAssertNotNil(etcd.nodes[spare])
+      try etcd.run(until: { $0.ids == [n1, n2, n3] }, within: .seconds(3))
+    }
   }
 
   func testAWithdrawalSurvivesARestartAndAnExportUndoesIt() throws {

@@ -11,6 +11,13 @@ public struct RaftPayload: SimPayload {
     case raft(Message, StateSnapshot?, [Entry])
     /// The snapshot message with this number arrived whole.
     case snapshotArrived(UInt64)
+    case transport(TransportMessage)
+  }
+
+  /// A step of etcd's peer transport, which Raft never sees. Only a `TestCluster` has these.
+  enum TransportMessage: String, Sendable {
+    /// The sender tries to open a connection.
+    case dial
     /// The sender refuses the receiver's connections, because that member was removed.
     case memberRemoved
   }
@@ -22,7 +29,7 @@ public struct RaftPayload: SimPayload {
     let state: StateSnapshot?
     let journal: [Entry]
     let arrived: UInt64?
-    let isRemoval: Bool
+    let transport: TransportMessage?
     let number: UInt64
     let life: UInt32
     let peerLife: UInt32?
@@ -31,13 +38,13 @@ public struct RaftPayload: SimPayload {
       switch content {
       case .raft(let message, let state, let journal):
         (self.message, self.state, self.journal, arrived) = (message, state, journal, nil)
-        isRemoval = false
+        transport = nil
       case .snapshotArrived(let number):
         (message, state, journal, arrived) = (Message(.hup), nil, [], number)
-        isRemoval = false
-      case .memberRemoved:
+        transport = nil
+      case .transport(let step):
         (message, state, journal, arrived) = (Message(.hup), nil, [], nil)
-        isRemoval = true
+        transport = step
       }
       self.number = number
       self.life = life
@@ -51,15 +58,14 @@ public struct RaftPayload: SimPayload {
     fields = Fields(content, number, life, peerLife)
   }
 
-  /// Raft's message, if `arrived` is nil and it is no removal.
+  /// Raft's message, if `arrived` and `transport` are nil.
   var message: Message { fields.message }
   /// The state machine that goes with a snapshot, and the entries that it came from.
   var state: StateSnapshot? { fields.state }
   var journal: [Entry] { fields.journal }
   /// The number of the snapshot message that arrived whole, if it tells of one.
   var arrived: UInt64? { fields.arrived }
-  /// Whether it tells the receiver that it was removed from the cluster.
-  var isRemoval: Bool { fields.isRemoval }
+  var transport: TransportMessage? { fields.transport }
   /// Numbers what a life of its sender sent. Connections deliver a message once, so a receiver
   /// drops a forwarded request that it has seen.
   var number: UInt64 { fields.number }
@@ -73,13 +79,13 @@ public struct RaftPayload: SimPayload {
   }
 
   public var kindName: String {
-    if fields.isRemoval { return "memberRemoved" }
+    if let transport { return transport.rawValue }
     return fields.arrived == nil ? fields.message.type.text : "snapshotArrived"
   }
 
   /// The term and log position of the message, with its other fields where they are set.
   public var traceDetail: String {
-    guard fields.arrived == nil, !fields.isRemoval else { return "" }
+    guard fields.arrived == nil, transport == nil else { return "" }
     let message = fields.message
     var text = "term=\(message.term.rawValue)"
     if message.index.rawValue > 0 {

@@ -3,7 +3,7 @@ import FedsimRaftCore
 import FedsimRaftHost
 import FedsimSimKernel
 
-/// What a member remembers of the operator's commands that have not run their course.
+/// What a member remembers of the operator's commands that are still in progress.
 struct OperatorState: Sendable {
   /// The requests for a leadership transfer whose target does not lead yet.
   var transfers: [(request: RequestID, target: MemberID)] = []
@@ -11,6 +11,8 @@ struct OperatorState: Sendable {
   var disconnected: [MemberID] = []
   /// Whether this member knows that it was removed.
   var isLeaving: Bool = false
+  /// The time at which it last heard from a peer, or dialed one.
+  var lastContact: SimTime = .zero
 }
 
 // How leadership transfers and removals end.
@@ -28,7 +30,27 @@ extension RaftUnderTest {
     let removed = member.roster.removed.filter { !operatorState.disconnected.contains($0) }
     operatorState.disconnected += removed
     for node in (removed + output.strangers).compactMap(\.node) where node != io.id {
-      send(.memberRemoved, to: node, &io)
+      send(.transport(.memberRemoved), to: node, &io)
+    }
+    if member.node.isLearner { redialIfSilent(&io) }
+  }
+
+  /// Dials the voters after an election timeout without contact. A learner never campaigns, so it
+  /// would otherwise not learn of a removal that it has missed.
+  private mutating func redialIfSilent(_ io: inout NodeIO<RaftPayload>) {
+    guard io.now - operatorState.lastContact >= options.electionTimeout else { return }
+    operatorState.lastContact = io.now
+    for voter in told.configuration.voters.nodes { send(.transport(.dial), to: voter, &io) }
+  }
+
+  /// Refuses a removed member that dials, or learns that this member was removed.
+  mutating func receive(
+    _ message: RaftPayload.TransportMessage, from peer: NodeID, _ io: inout NodeIO<RaftPayload>
+  ) {
+    switch message {
+    case .dial:
+      if member.roster.isRemoved(peer.member) { send(.transport(.memberRemoved), to: peer, &io) }
+    case .memberRemoved: learnOfRemoval(&io)
     }
   }
 

@@ -199,8 +199,9 @@ public struct RaftUnderTest: SimulatedNode, Sendable {
       endSnapshot(at: outgoing.firstIndex { $0.number == number }, succeeded: true, io.now)
       return false
     }
-    if payload.isRemoval {
-      learnOfRemoval(&io)
+    operatorState.lastContact = io.now
+    if let message = payload.transport {
+      receive(message, from: sender, &io)
       return false
     }
     if payload.isForwarded, !deliveries.isFirst(payload, from: sender, to: life) {
