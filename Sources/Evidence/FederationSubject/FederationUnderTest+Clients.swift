@@ -22,9 +22,7 @@ extension FederationUnderTest {
       return io.reply(
         .value(isThere ? found.map { Int64(bitPattern: $0.identity) } : nil), to: request.id)
     }
-    if let owner = catalogue.owner(of: key), owner != agent.cluster {
-      return io.reply(.notLeader(hint: NodeID(Int(owner.index))), to: request.id)
-    }
+    if let redirect = redirect(ofWriteTo: key) { return io.reply(redirect, to: request.id) }
     if options.variation[.cools] != nil, number > 0,
       io.incarnation > 0 || io.now - .zero > .seconds(2) * Int64(number)
     {
@@ -40,6 +38,12 @@ extension FederationUnderTest {
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
       : .put(key, content(ofObject: number, forWrittenValue: value))
     commit([mutation] + occasionalDrainToggle(forWrittenValue: value), .client(request.id), &io)
+  }
+
+  /// Returns the response that names the owner of `key`; nil if this cluster may write it.
+  func redirect(ofWriteTo key: KeyID) -> ClientReply? {
+    guard let owner = catalogue.owner(of: key), owner != agent.cluster else { return nil }
+    return .notLeader(hint: NodeID(Int(owner.index)))
   }
 
   /// Returns what a test's put of `value` stores. The invariants tell versions apart by their

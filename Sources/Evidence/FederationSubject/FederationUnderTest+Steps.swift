@@ -29,19 +29,9 @@ extension FederationUnderTest {
   private mutating func delete(
     _ key: KeyID, for request: RequestID, _ io: inout NodeIO<AgentPayload>
   ) {
-    guard let refusal = refusal(ofWriteTo: key) else {
-      return commit(
-        [setup.deletion(of: key, in: store, catalogue, at: io.now)], .client(request), &io)
-    }
-    io.reply(refusal, to: request)
-  }
-
-  /// Returns the response to a write of `key` that this cluster cannot accept now; nil if it can.
-  private func refusal(ofWriteTo key: KeyID) -> ClientReply? {
-    if let owner = catalogue.owner(of: key), owner != agent.cluster {
-      return .notLeader(hint: NodeID(Int(owner.index)))
-    }
-    return hasPendingWrite(key) ? .refused : nil
+    if let redirect = redirect(ofWriteTo: key) { return io.reply(redirect, to: request) }
+    if hasPendingWrite(key) { return io.reply(.refused, to: request) }
+    commit([setup.deletion(of: key, in: store, catalogue, at: io.now)], .client(request), &io)
   }
 
   /// The mutations that export the service, in a version that is newer than all earlier ones.

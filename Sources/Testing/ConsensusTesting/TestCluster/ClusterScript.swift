@@ -105,7 +105,7 @@ final class ClusterScript<Node: SimulatedNode> {
       return verdict == .holds
     }
     if try advance(by: limit, site, isDone: holds) { return }
-    // A sync that is under way at the deadline hides its node, so its end is awaited.
+    // A sync that is in flight at the deadline hides its node, so the run waits for its end.
     if case .blocked(var stuck) = verdict {
       try advance(by: Self.longestSync, site) {
         let blocked = blockedNodes

@@ -58,11 +58,13 @@ extension World {
     eventualChecks[index].dueSince = dueSince
     let missing = nodes.indices.map { NodeID($0) }.filter { nodes[$0.index] == nil && isMember($0) }
     let isBlocked = nodes.contains { $0?.isInBlockingSync == true }
-    let waits = missing.isEmpty ? isBlocked : now - dueSince <= Self.restartDelay
-    guard !waits else {
+    let waited = now - dueSince
+    let awaitsRestart = !missing.isEmpty && waited <= Self.restartDelay
+    let awaitsSync = missing.isEmpty && isBlocked
+    if awaitsRestart || awaitsSync {
       let next = now + EventualCheck<Node>.pollInterval
       schedule(.world(.eventualCheck(index)), at: next, .control, actor: Actors.firstFault - 1)
-      if now - dueSince >= EventualCheck<Node>.longestWait { isOver = true }
+      if waited >= EventualCheck<Node>.longestWait { isOver = true }
       return
     }
     guard let finding = eventualChecks[index].check(nodes, missing, now) else {
@@ -77,12 +79,12 @@ extension World {
   /// The reason why a check that is due has no verdict; nil if all such checks have one.
   var unjudgedEventualCheck: String? {
     eventualChecks.first(where: \.isWaiting).map {
-      "\"\($0.name)\" was not judged, because some node was always in a blocking sync"
+      "\"\($0.name)\" was not judged, because some node was always in a blocking sync or down"
     }
   }
 
-  /// Returns whether `node` is known to belong to the cluster. After an operator's command, only
-  /// the configuration that the latest leader has noted tells.
+  /// Returns whether `node` is known to belong to the cluster. After an operator's command, that
+  /// is known only from the configuration that the latest leader has noted.
   private func isMember(_ node: NodeID) -> Bool {
     let hasCommands =
       trial.faults.faults.contains { $0.kind == .admin }

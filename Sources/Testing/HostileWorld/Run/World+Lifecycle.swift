@@ -85,7 +85,7 @@ extension World {
     restart(NodeID(i), after: Self.restartDelay)
   }
 
-  /// The process ends itself for good.
+  /// The process exits, and its supervisor does not restart it.
   @usableFromInline mutating func exit(_ i: Int, _ reason: String) {
     stop(NodeID(i), .halt, reason)
   }
