@@ -43,6 +43,28 @@ final class VerdictScopeTests: XCTestCase {
     XCTAssertNotEqual(try XCTUnwrap(match, lead).1, match?.2, lead)
   }
 
+  func testTheTripOfDistantClientsIsNotBlamedOnRaft() throws {
+    try LongRun.require()
+    func cause(with members: String) throws -> String {
+      let outcomes = try ["us-east-1: 3", members].map { layout in
+        try simulate(
+          yaml: """
+            format: fedsim.scenario/1
+            duration: 10s
+            regions: [us-east-1, us-west-2, eu-west-1, eu-west-2, eu-central-1]
+            groups: [{ name: etcd, members: { \(layout) } }]
+            load: [{ from: us-east-1, operation: put, arrivals: { poisson: 20/s } }]
+            """)
+      }
+      return ReportSummary(outcomes).verdict(isBrief: false).findings[0].text
+    }
+    let distant = try cause(with: "eu-west-1: 1, eu-west-2: 1, eu-central-1: 1")
+    XCTAssert(
+      distant.contains("because of the round trips") && !distant.contains("Raft's"), distant)
+    let stretched = try cause(with: "us-east-1: 1, us-west-2: 1, eu-west-1: 1")
+    XCTAssert(stretched.contains("Raft's messages cross regions"), stretched)
+  }
+
   func testAPriceHasTheClearlyLowerFigureOfTheRivalAndFollowsTheLeaderChanges() throws {
     try LongRun.require()
     let outcomes = try ["1s", "10s"].map { timeout in

@@ -13,6 +13,8 @@ package struct WriteRoute {
   package let trips: [Trip]
   /// Whether any of them is between etcd's members.
   package let isStretched: Bool
+  /// Whether those between members make up at least half of the distance.
+  package let isMainlyRaft: Bool
   package let layer: RequestLayer
   /// Whether other seeds have their leader in another region, and are left out.
   package let omitsSeeds: Bool
@@ -60,6 +62,9 @@ package struct WriteRoute {
     guard distance > max(median, mean) / 2, distance / 3 < mean / 2 else { return nil }
     (self.stops, trips) = (stops, crossed.map { purposes[$0] })
     isStretched = member != leader || leader != voter
+    let raftLegs = crossed.filter { purposes[$0] == .leader || purposes[$0] == .quorum }
+    let raftDistance = raftLegs.reduce(0) { $0 &+ latency.trip(stops[$1], stops[$1 + 1]) }
+    isMainlyRaft = raftDistance >= distance / 2
     layer = latency.layer(hasTripToAPIServer: client != sender)
     omitsSeeds = latency.outcome.runs.count < outcome.runs.count
     (parts, self.apiTrip) = (split.mean, apiTrip)

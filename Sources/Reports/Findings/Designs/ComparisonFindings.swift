@@ -88,7 +88,7 @@ package struct ComparisonFindings {
     guard let route = WriteRoute(outcomes[design], ofClients) else { return found }
     let isRivalStretched = WriteRoute(outcomes[rival], table.cards[rival])?.isStretched == true
     found.diagnosis = Diagnosis(
-      route.isStretched && !isRivalStretched ? .stretchedRaft : .trips(route.trips))
+      route.isMainlyRaft && !isRivalStretched ? .stretchedRaft : .trips(route.trips))
     return found
   }
 
