@@ -28,6 +28,8 @@ final class SlabTests: XCTestCase {
     slab[a]?.append(3)
     XCTAssertEqual(slab[a], [1, 3])
     XCTAssertEqual(slab[b], [2])
+    slab[filled: b].append(5)
+    XCTAssertEqual([slab[filled: a], slab[filled: b]], [[1, 3], [2, 5]])
     _ = slab.remove(a)
     slab[a]?.append(4)
     XCTAssertNil(slab[a])

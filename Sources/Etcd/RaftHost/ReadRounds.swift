@@ -57,7 +57,9 @@ struct ReadRounds: Sendable {
 
   /// The question that `context` of this life of this member stands for.
   static func question(in context: [UInt8]) -> UInt64 {
-    context.prefix(8).reversed().reduce(0) { $0 << 8 | UInt64($1) }
+    var question: UInt64 = 0
+    for index in 0..<min(8, context.count) { question |= UInt64(context[index]) << (8 * index) }
+    return question
   }
 }
 

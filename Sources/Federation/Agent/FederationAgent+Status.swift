@@ -70,7 +70,10 @@ extension FederationAgent {
   }
 
   /// The time until which a rate limit keeps the hub or the agent from making another call.
-  public var throttledUntil: SimTime { max(periodicWorkEnd, limits.exhaustedUntil) }
+  /// It is mutating only to avoid a copy of `self`.
+  public var throttledUntil: SimTime {
+    mutating get { max(periodicWorkEnd, limits.exhaustedUntil) }
+  }
 
   /// Returns the calls that the hub or the agent has made by `now` while `countsCalls` was set.
   public func callCounts(at now: SimTime) -> CallCounts {

@@ -140,7 +140,8 @@ public struct FederationAgent: Sendable {
 
   /// Returns the index of the mirror that `input` is for, and the input for that mirror; nil if
   /// `input` is for another component.
-  func mirrorInput(for input: Input, _ context: AgentContext) -> (
+  /// It is mutating, and takes `context` as `inout`, only so that neither is copied.
+  mutating func mirrorInput(for input: Input, _ context: inout AgentContext) -> (
     index: Int, input: PeerMirror.Input
   )? {
     let (component, result): (AgentComponent, PeerMirror.Input)
@@ -170,7 +171,7 @@ public struct FederationAgent: Sendable {
 
   /// Passes `input` to the component that it is for.
   mutating func handle(_ input: Input, _ context: inout AgentContext) {
-    if let (i, input) = mirrorInput(for: input, context) {
+    if let (i, input) = mirrorInput(for: input, &context) {
       return step(mirror: i, input, &context)
     }
     switch input {

@@ -32,7 +32,7 @@ public struct AgentMutator: Sendable {
     guard agent.isLeader || input.needsNoLeader else { return }
     var context = AgentContext(store: store, catalogue: catalogue, now: now)
     let seen = agent.seen
-    if bug == .cursorRunsAhead, let (i, input) = agent.mirrorInput(for: input, context) {
+    if bug == .cursorRunsAhead, let (i, input) = agent.mirrorInput(for: input, &context) {
       agent.mirrors[i].stepWithCursorAhead(input, &context)
     } else {
       agent.handle(input, &context)

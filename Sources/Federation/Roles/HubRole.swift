@@ -12,7 +12,7 @@ struct HubRole: Sendable {
   let seed: UInt64
   /// Whether relayed exports spend the limit of the hub's controllers instead of one of their own.
   let paysForRelays: Bool
-  var pipeline: HubPipeline
+  @CopyOnWrite var pipeline: HubPipeline
   /// The failure detectors of the members; nil if the hub does not check them.
   var health: HealthWatch?
   /// The writes into member clusters; nil in pull mode, and while the controllers are stopped.

@@ -14,7 +14,7 @@ struct MemberRole: Sendable {
   private let boxedCosts: Indirect<HubCosts?>
   private var costs: HubCosts? { @_transparent _read { yield boxedCosts.wrappedValue } }
   /// The heartbeats and the fence; nil if the hub expects no heartbeats.
-  var heartbeat: MemberHeartbeat?
+  @CopyOnWrite var heartbeat: MemberHeartbeat?
   /// The reports to the hub; nil if the hub needs none, and while the controllers are stopped.
   private var reports: RemoteCalls?
   /// The calls to the hub that precede the write of a copy; nil if there are none.

@@ -67,6 +67,13 @@
     }
     @_transparent _modify { yield &entries[Int(slot)].element }
   }
+
+  /// The element of `slot`, which must have one. On a hot path, this is faster than optional
+  /// chaining, for which the compiler does not inline an accessor.
+  @inlinable package subscript(filled slot: UInt32) -> Element {
+    @_transparent _read { yield self[slot]! }
+    @_transparent _modify { yield &entries[Int(slot)].element! }
+  }
 }
 
 extension Slab: Sendable where Element: Sendable {}

@@ -158,6 +158,7 @@ public struct Histogram: Sendable, Equatable {
   package mutating func pack() {
     guard !counts.isEmpty else { return }
     var numbers: [Int64?] = []
+    numbers.reserveCapacity(2 * Int(Swift.min(count, Int64(counts.count))))
     var previous = lowest
     forEachBucket { index, count in
       numbers.append(Int64(index - previous))

@@ -5,6 +5,7 @@ package struct PackedIntegers: Sendable {
 
   package init(_ numbers: [Int64?] = []) {
     var bytes: [UInt8] = []
+    bytes.reserveCapacity(2 * numbers.count)
     for number in numbers {
       // A zero that is written in two bytes stands for nil.
       if number == nil { bytes.append(0x80) }

@@ -174,7 +174,7 @@ extension FederationState {
       transport.step(cluster, .storeAdvanced, into: &effects, &engine)
     }
     transport.step(cluster, input, into: &effects, &engine)
-    let busyUntil = transport.agents[cluster].throttledUntil
+    let busyUntil = transport.endOfThrottling(in: cluster)
     if engine.now < busyUntil { checker.clock.pause(from: engine.now, to: busyUntil) }
     if effects.isEmpty { return }
     // An effect can cause a nested step, which needs an empty buffer.

@@ -5,12 +5,15 @@ import FedsimSimKernel
 /// Sums of latency parts by latency, so that the split of any percentile range can be computed
 /// without keeping the operations. Buckets are those of `Histogram`, widened to 1/64.
 struct PartHistogram: Sendable {
+  /// The rows of the buckets that are in use, in the order of their first use.
   private var rows: [Row] = []
+  /// For each bucket, the position of its row plus one; 0 if it has none, as most buckets do.
+  private var positions: [UInt16] = []
 
   private struct Row: Sendable {
     var count: Int64 = 0
     var latency: Int64 = 0
-    /// By `LatencyPart.rawValue`; empty without operations, as most rows are.
+    /// By `LatencyPart.rawValue`.
     var parts: [Int64] = []
     var labeled: TimeByCause<Relabeling> = TimeByCause()
 
@@ -21,7 +24,7 @@ struct PartHistogram: Sendable {
       self.count += count
       self.latency += latency
       if self.parts.isEmpty {
-        self.parts = Array(parts.prefix(LatencyPart.allCases.count))
+        self.parts = Array(parts.prefix(PartHistogram.partCount))
         return
       }
       for p in self.parts.indices { self.parts[p] += parts[p] }
@@ -37,6 +40,8 @@ struct PartHistogram: Sendable {
 
   var count: Int64 { rows.reduce(0) { $0 + $1.count } }
 
+  private static let partCount: Int = LatencyPart.allCases.count
+
   private static func index(of latency: Int64) -> Int {
     let bits = 64 - latency.leadingZeroBitCount
     let shift = max(0, bits - 7)
@@ -44,20 +49,27 @@ struct PartHistogram: Sendable {
   }
 
   mutating func record(_ parts: PartTimes, _ labeled: TimeByCause<Relabeling>, latency: Int64) {
-    let i = Self.index(of: latency)
-    grow(to: i + 1)
+    let i = position(ofBucket: Self.index(of: latency))
     rows[i].add(1, latency: latency, parts, labeled)
   }
 
   mutating func merge(_ other: PartHistogram) {
-    grow(to: other.rows.count)
-    for (i, row) in other.rows.enumerated() where row.count > 0 {
+    for bucket in other.positions.indices where other.positions[bucket] > 0 {
+      let (i, row) = (position(ofBucket: bucket), other.rows[Int(other.positions[bucket]) - 1])
       rows[i].add(row.count, latency: row.latency, row.parts, row.labeled)
     }
   }
 
-  private mutating func grow(to count: Int) {
-    if count > rows.count { rows += [Row](repeating: Row(), count: count - rows.count) }
+  /// Returns the position of the row of `bucket`, which it adds if there is none.
+  private mutating func position(ofBucket bucket: Int) -> Int {
+    if bucket >= positions.count {
+      positions += repeatElement(0, count: bucket + 1 - positions.count)
+    }
+    if positions[bucket] == 0 {
+      rows.append(Row())
+      positions[bucket] = UInt16(rows.count)
+    }
+    return Int(positions[bucket]) - 1
   }
 
   /// Mean latency and mean parts of the operations ranked between the two shares (parts per
@@ -70,9 +82,10 @@ struct PartHistogram: Sendable {
     var seen: Int64 = 0
     var taken: Int64 = 0
     var latency: Int128 = 0
-    var parts = [Int128](repeating: 0, count: LatencyPart.allCases.count)
+    var parts = [Int128](repeating: 0, count: Self.partCount)
     var labeled = TimeByCause<Relabeling>()
-    for row in rows where row.count > 0 {
+    for position in positions where position > 0 {
+      let row = rows[Int(position) - 1]
       let overlap = min(seen + row.count, last) - max(seen, first)
       seen += row.count
       guard overlap > 0 else { continue }

@@ -55,6 +55,7 @@ struct ReadQueue: Equatable, Sendable {
     guard position > confirmedCount else { return [] }
     let count = Int(position - confirmedCount)
     confirmedCount = position
+    if count == unconfirmed.count { return exchange(&unconfirmed, with: []) }
     defer { unconfirmed.removeFirst(count) }
     return Array(unconfirmed[..<count])
   }

@@ -44,7 +44,7 @@ extension APIServer {
   ) {
     for level in levels.indices {
       while let (slot, generation) = levels[level].waiting.first {
-        let seats = calls.generation(of: slot) == generation ? calls[slot]?.seats?.count : nil
+        let seats = calls.generation(of: slot) == generation ? calls[filled: slot].seatCount : nil
         guard seats ?? 0 <= levels[level].freeSeats else { break }
         _ = levels[level].waiting.popFirst()
         guard let seats else { continue }
@@ -58,8 +58,8 @@ extension APIServer {
     _ slot: UInt32, _ etcd: inout CommittedObjects, _ context: inout ClusterContext
   ) {
     guard let call = calls[slot] else { preconditionFailure("a call began after it had ended") }
-    calls[slot]?.stage = .reading
-    calls[slot]?.deadline = min(
+    calls[filled: slot].stage = .reading
+    calls[filled: slot].deadline = min(
       call.arrived + call.request.timeout,
       call.request.verb.isMutating ? context.now + Self.writeTimeout : .distantFuture)
     let isResilient = context.settings.version.hasResilientWatchCache
@@ -72,7 +72,7 @@ extension APIServer {
       ask(.transaction(mutations), for: slot, .writing, &context)
     case (.write, _) where !cache.isFilled: ask(.read, for: slot, .reading, &context)
     case (.write(let edit, let expected), _):
-      calls[slot]?.response.version = cache.objects.version(of: call.request.id)
+      calls[filled: slot].response.version = cache.objects.version(of: call.request.id)
       write(edit, expected: expected, for: slot, isFromCache: true, &etcd, &context)
     case (_, nil): preconditionFailure("a server does not list or watch itself")
     case (.listAll, let connection?)
@@ -83,7 +83,7 @@ extension APIServer {
       // It stands for a list without a selector, which is passed on to etcd.
       ask(.read, for: slot, .reading, &context)
     case (.watch, _) where !cache.isFilled && !isResilient:
-      calls[slot]?.stage = .awaitingFill
+      calls[filled: slot].stage = .awaitingFill
       resume(slot, &context)
     case _ where !cache.isFilled: finish(slot, .rejected, &context)
     case (.cachedRead, _): finish(slot, .ok, &context)
@@ -101,7 +101,7 @@ extension APIServer {
     _ edit: ObjectEdit, expected: Revision?, for slot: UInt32, isFromCache: Bool,
     _ etcd: inout CommittedObjects, _ context: inout ClusterContext
   ) {
-    let current = calls[slot]?.response.version ?? StoredObject()
+    let current = calls[filled: slot].response.version
     let isExpected = expected == nil || expected == current.revision
     let edited = isExpected ? current.object.flatMap(edit.applied) : nil
     if let edited, edited != current.object || edit.alwaysWrites {
@@ -117,7 +117,7 @@ extension APIServer {
     _ object: APIObject, ifAt expected: Revision?, for slot: UInt32,
     _ etcd: inout CommittedObjects, _ context: inout ClusterContext
   ) {
-    calls[slot]?.response.version.object = object
+    calls[filled: slot].response.version.object = object
     let size = UInt32(context.size(of: object))
     let value = Value(identity: etcd.identity(of: object), sizeInBytes: size)
     ask(.put(value, expected: expected), for: slot, .writing, &context)
@@ -127,15 +127,9 @@ extension APIServer {
     _ operation: EtcdRequest.Operation, for slot: UInt32, _ stage: Call.Stage,
     _ context: inout ClusterContext
   ) {
-    calls[slot]?.stage = stage
-    if case .read = operation {
-      calls[slot]?.response.etcdReads += 1
-    } else {
-      calls[slot]?.response.etcdWrites += 1
-    }
+    let (id, deadline) = calls[filled: slot].enter(stage, asking: operation)
     let request = EtcdRequest(
-      server: index, id: calls[slot]?.request.id ?? 0, operation: operation,
-      deadline: calls[slot]?.deadline ?? context.now, slot: slot,
+      server: index, id: id, operation: operation, deadline: deadline, slot: slot,
       generation: calls.generation(of: slot))
     context.effects.append(.etcd(request))
   }
@@ -154,7 +148,7 @@ extension APIServer {
       finish(slot, .conflict, &context)
     case (.done(let revision), .reading, .list)
     where call.response.etcdReads == 1 && context.settings.version.hasResilientWatchCache:
-      calls[slot]?.stage = .awaitingCache(revision, since: context.now)
+      calls[filled: slot].stage = .awaitingCache(revision, since: context.now)
       resume(slot, &context)
     case (.done, .reading, _) where call.request.caller == .cacheFill:
       let bytes = cache.beginFill(from: etcd, context)
@@ -168,14 +162,14 @@ extension APIServer {
       encode(bytes, perMegabyte: APIServerCosts.fillPerMegabyte, for: slot, at: context.now)
     case (.done, .reading, _), (.comparisonFailed, _, _):
       // A transaction whose comparison fails returns the current version too.
-      calls[slot]?.response.version = etcd.latest.version(of: request.id)
+      calls[filled: slot].response.version = etcd.latest.version(of: request.id)
       continueAfterRead(slot, &etcd, &context)
     case (.done, .writing, .delete(let isFinal))
     where isFinal || call.response.version.object?.pod?.node == nil:
       ask(.delete, for: slot, .removing, &context)
     case (.done(let revision), let stage, _):
-      calls[slot]?.response.version.revision = revision
-      if case .removing = stage { calls[slot]?.response.version.object = nil }
+      calls[filled: slot].response.version.revision = revision
+      if case .removing = stage { calls[filled: slot].response.version.object = nil }
       finish(slot, .ok, &context)
     }
   }
@@ -204,20 +198,20 @@ extension APIServer {
     _ bytes: Int, perMegabyte cost: SimDuration, for slot: UInt32, at now: SimTime
   ) {
     let done = processors.admit(at: now, cost: cost / 1_000 * Int64(bytes / 1_000))
-    calls[slot]?.stage = .encoding(bytes: bytes)
-    calls[slot]?.resumesAt = done
+    calls[filled: slot].stage = .encoding(bytes: bytes)
+    calls[filled: slot].resumesAt = done
     nextSweep = min(nextSweep, done)
   }
 
   /// Continues a call that waits for a processor or for the watch cache.
   private mutating func resume(_ slot: UInt32, _ context: inout ClusterContext) {
-    calls[slot]?.resumesAt = .distantFuture
+    calls[filled: slot].resumesAt = .distantFuture
     switch calls[slot]?.stage {
     case .encoding(let bytes): finish(slot, .ok, size: bytes, &context)
     case .awaitingCache(let revision, let since):
       let isFresh = cache.isFilled && cache.revision >= revision
       guard isFresh || !cache.isFilled || context.now - since >= Self.cacheWaitLimit else {
-        calls[slot]?.resumesAt = context.now + Self.progressInterval
+        calls[filled: slot].resumesAt = context.now + Self.progressInterval
         nextSweep = min(nextSweep, context.now + Self.progressInterval)
         return
       }
@@ -232,7 +226,7 @@ extension APIServer {
       } else if context.now >= call.deadline {
         finish(slot, .timedOut, &context)
       } else {
-        calls[slot]?.resumesAt = context.now + .seconds(1)
+        calls[filled: slot].resumesAt = context.now + .seconds(1)
         nextSweep = min(nextSweep, context.now + .seconds(1))
       }
     default: preconditionFailure("a call resumed that was not waiting")

@@ -31,6 +31,17 @@ struct APIServer: Sendable {
     var resumesAt: SimTime = .distantFuture
     /// The response so far: the object as last read or written, and the count of etcd requests.
     var response: APIResponse = APIResponse(status: .ok)
+
+    var seatCount: Int? { seats?.count }
+
+    /// Counts a request to etcd that begins `stage`, and returns its object and its deadline.
+    mutating func enter(_ stage: Stage, asking operation: EtcdRequest.Operation) -> (
+      id: ObjectID, deadline: SimTime
+    ) {
+      self.stage = stage
+      if case .read = operation { response.etcdReads += 1 } else { response.etcdWrites += 1 }
+      return (request.id, deadline)
+    }
   }
 
   let index: Int

@@ -24,7 +24,9 @@ struct TaintEvictionController: Controller {
   /// The timers of the evictions in flight. Never iterated.
   private var evicting: [ObjectID: Timer] = [:]
 
-  var nextDeadline: SimTime { timers.compactMap(\.first?.dueAt).min() ?? .distantFuture }
+  var nextDeadline: SimTime {
+    timers.reduce(.distantFuture) { min($0, $1.first?.dueAt ?? .distantFuture) }
+  }
 
   mutating func observe(_ id: ObjectID, old: APIObject?, new: APIObject?, _ io: inout ControllerIO)
   {

@@ -56,9 +56,11 @@ extension Engine {
   }
 
   /// Returns whether `member` is running, and the peers that `count` are a majority of its voters.
-  func hasQuorum(_ member: MemberIndex, of count: (MemberIndex) -> Bool) -> Bool {
+  /// It is inlined, because a closure that uses the engine would otherwise copy it.
+  @inline(__always) func hasQuorum(_ member: MemberIndex, of count: (MemberIndex) -> Bool) -> Bool {
     guard isRunning(member) else { return false }
-    let votes = ReachabilityVotes(byPosition: groups[cluster(of: member)].members.map(count))
+    var votes = ReachabilityVotes()
+    for peer in groups[cluster(of: member)].members { votes.byPosition.append(count(peer)) }
     return members[member].node.configuration.voters.result(of: votes) == .won
   }
 
@@ -81,7 +83,7 @@ extension Engine {
   }
 
   private struct ReachabilityVotes: CastVotes {
-    let byPosition: [Bool]
+    var byPosition: [Bool] = []
 
     func vote(of voter: MemberID) -> Bool? {
       byPosition.indices.contains(voter.position) && byPosition[voter.position]

@@ -72,7 +72,8 @@ extension Engine {
       if members[member].incarnation == incarnation { return .memberRemoved(member) }
     case .timer(let timer, let incarnation):
       if case .readRetry = timer { runtimes[member].hasReadRetry = false }
-      if isUp(member, incarnation: incarnation) { fire(timer, at: member, event) }
+      guard members[member].isUp, members[member].incarnation == incarnation else { break }
+      fire(timer, at: member, event)
     }
     return .memberEvent
   }

@@ -56,12 +56,13 @@ extension Engine {
   /// Returns whether `leader` is connected to `peer`, and no cut has left them to the pipeline.
   private func isReplicating(to peer: MemberIndex, from leader: MemberIndex) -> Bool {
     guard peer != leader else { return true }
-    let streams = [stream(from: leader, to: peer), stream(from: peer, to: leader)]
-    let areOpenOrLossy = streams.allSatisfy {
-      connections[$0].isOpen || !network.quality(of: connections[$0].paths).isLossless
-    }
-    return isConnected(peer, to: leader) && areOpenOrLossy
+    return isConnected(peer, to: leader) && isOpenOrLossy(stream(from: leader, to: peer))
+      && isOpenOrLossy(stream(from: peer, to: leader))
       && !connections[stream(from: leader, to: peer, ofAppends: true)].isBackingOff
+  }
+
+  private func isOpenOrLossy(_ stream: ConnectionID) -> Bool {
+    connections[stream].isOpen || !network.quality(of: connections[stream].paths).isLossless
   }
 
   /// Returns whether the log of `candidate` is at least as new as that of `voter` (Raft §5.4.1).

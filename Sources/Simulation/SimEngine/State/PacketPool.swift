@@ -81,7 +81,7 @@ struct PacketPool: Sendable {
   @inline(__always) mutating func insert(
     _ outgoing: inout MemberOutput.Outgoing, from sender: MemberIndex, sent: SimTime
   ) -> UInt32 {
-    let slot = freeSlots.popLast() ?? addSlot(like: outgoing)
+    let slot = freeSlots.isEmpty ? addSlot(like: outgoing) : freeSlots.removeLast()
     packets[Int(slot)].load(&outgoing, at: sent)
     packets[Int(slot)].sender = sender
     return slot

@@ -31,10 +31,10 @@ public struct DeadlineQueue<ID: Sendable>: Sendable {
   }
 
   /// Those that were not taken out, oldest first.
-  public var all: [ID] { entries[head...].map(\.id) }
+  @inlinable public var all: [ID] { entries[head...].map { $0.id } }
 
   /// Whether one of the requests is open. O(n).
-  public func contains(where isOpen: (ID) -> Bool) -> Bool {
+  @inlinable public func contains(where isOpen: (ID) -> Bool) -> Bool {
     entries[head...].contains { isOpen($0.id) }
   }
 

@@ -142,6 +142,9 @@ public struct FederationTransport: Sendable {
     return true
   }
 
+  /// Returns the time until which a rate limit holds up the agent of `cluster`.
+  mutating func endOfThrottling(in cluster: ClusterID) -> SimTime { agents[cluster].throttledUntil }
+
   /// Passes `input` to the agent of `cluster`, and appends the resulting effects to `effects`.
   mutating func step(
     _ cluster: ClusterID, _ input: FederationAgent.Input, into effects: inout [AgentEffect],

@@ -29,6 +29,8 @@ struct QueueMonitor: Sendable {
   private var overloads: IndexedTable<ClusterID, OverloadMeter>
   /// The requests of each cluster, without those of loads that had no member to serve them.
   private var totals: IndexedTable<ClusterID, OverloadMeter.Totals>
+  /// The cluster that executes the writes of each cluster's loads; nil before the first sample.
+  private var owners: IndexedTable<ClusterID, ClusterID?>
   /// The bytes per second of each cluster's requests, smoothed over about ten samples.
   private var byteRates: IndexedTable<ClusterID, Double>
   /// The counts of each load at the last sample.
@@ -44,6 +46,7 @@ struct QueueMonitor: Sendable {
     overloads = IndexedTable(repeating: OverloadMeter(), count: clusterCount)
     totals = IndexedTable(
       repeating: .init(time: .zero, offered: 0, completed: 0), count: clusterCount)
+    owners = IndexedTable(repeating: nil, count: clusterCount)
     byteRates = IndexedTable(repeating: 0, count: clusterCount)
     sampled = IndexedTable(repeating: (0, 0), count: clusters.count)
     clients = Dictionary(grouping: clusters.indices) { clusters[$0] }.ordered { $0.key < $1.key }
@@ -55,14 +58,12 @@ struct QueueMonitor: Sendable {
   mutating func sample(
     _ context: ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
   ) {
-    let plan = context.engine.plan
     let part = metrics.part(at: context.now)
     let links = Self.linkQueueWaits(context.engine)
     record(links + Self.addedDelays(context.engine), in: part)
     for (cluster, loads) in clients {
-      // A federation with one owner executes all writes in the owner's cluster.
-      let isLocal = loads.allSatisfy { plan.loads[$0].apiServerZone != nil }
-      let owner = isLocal ? cluster : plan.federation?.owner ?? cluster
+      let owner = owners[cluster] ?? Self.owner(ofWritesIn: cluster, by: loads, context.engine.plan)
+      owners[cluster] = owner
       var queues = Self.memberQueueWaits(of: cluster, context)
       if owner != cluster { queues += Self.memberQueueWaits(of: owner, context) }
       record(queues, in: part)
@@ -94,6 +95,15 @@ struct QueueMonitor: Sendable {
       }.max { $0.wait < $1.wait }
       overloads[cluster].sample(totals[cluster], bottleneck: longest?.queue.kind.rawValue)
     }
+  }
+
+  /// Returns the cluster that executes the writes of `loads`. In a federation with one owner, that
+  /// is the owner's.
+  private static func owner(ofWritesIn cluster: ClusterID, by loads: [LoadIndex], _ plan: Plan)
+    -> ClusterID
+  {
+    let isLocal = loads.allSatisfy { plan.loads[$0].apiServerZone != nil }
+    return isLocal ? cluster : plan.federation?.owner ?? cluster
   }
 
   private mutating func record(_ queues: [QueueWait], in part: RunPart) {
