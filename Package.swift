@@ -161,12 +161,12 @@ let package = Package(
     // Removing color codes and prefixes from pasted text, and finding the documents in it.
     library("Paste", on: "Formats"),
     // The metric declarations, evaluation of expectations, and result files.
-    library("Results", on: "", .unoptimized, needs: ["JSON", "SimKernel", "Statistics"]),
+    library("Results", on: "", needs: ["JSON", "SimKernel", "Statistics"]),
     // Cloud regions, their round trips, and disk and jitter profiles.
     library("Regions", on: "Scenarios", .unoptimized, needs: ["CSV", "SimKernel"]),
     // `Plan`, the validated input of a run.
     library(
-      "Plans", on: "Scenarios", .unoptimized,
+      "Plans", on: "Scenarios",
       needs: ["SimKernel", "Federation", "Controllers", "ControlPlane", "Results"]),
     // The key declarations, and the reader that returns a `Plan` or diagnostics.
     library(

@@ -2,7 +2,7 @@
 extension SeedResult {
   /// Returns the records of `metric`, except those that cover only a time window.
   package func wholeRunRecords(_ metric: Metric) -> [MetricRecord] {
-    records.filter { $0.metric == metric && $0.window == nil }
+    storedRecords(of: metric, byPhase: false).filter { $0.window == nil }
   }
 
   /// Returns the records of `metric` in `phases`. A run without faults has only those of the whole

@@ -68,6 +68,11 @@ public struct SeedResult: Sendable {
   /// Returns those of `records`, or of `phased`, that belong to `metric`.
   public func records(of metric: Metric, byPhase: Bool = false) -> [MetricRecord] {
     if metric == .regionDowntime { return byPhase ? [] : regionDowntimes(in: nil) }
+    return storedRecords(of: metric, byPhase: byPhase)
+  }
+
+  /// Returns the records of `metric` that the run has stored, without those that are derived.
+  func storedRecords(of metric: Metric, byPhase: Bool) -> [MetricRecord] {
     guard let ranges = (byPhase ? phasedByMetric : recordsByMetric)[metric] else { return [] }
     let all = byPhase ? phased : records
     return ranges.count == 1 ? Array(all[ranges[0]]) : ranges.flatMap { all[$0] }

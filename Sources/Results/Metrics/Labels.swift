@@ -3,14 +3,16 @@ public struct Labels: Hashable, Sendable, Comparable {
   public let pairs: [Pair]
 
   public struct Pair: Hashable, Sendable, Comparable {
-    public let name: LabelName
+    /// The rank of the name, which is faster to compare and to hash than the name.
+    private let rank: Int
+    public var name: LabelName { LabelName.alphabetical[rank] }
     public let value: String
     public init(_ name: LabelName, _ value: String) {
-      self.name = name
+      rank = name.rank
       self.value = value
     }
     public static func < (a: Pair, b: Pair) -> Bool {
-      a.name != b.name ? a.name < b.name : a.value < b.value
+      a.rank != b.rank ? a.rank < b.rank : a.value < b.value
     }
   }
 
@@ -47,5 +49,22 @@ public struct Labels: Hashable, Sendable, Comparable {
 /// A label by which a metric can be split.
 public enum LabelName: String, CaseIterable, Sendable, Comparable {
   case cluster, region, load, operation, from, to, kind, service
-  public static func < (a: LabelName, b: LabelName) -> Bool { a.rawValue < b.rawValue }
+
+  fileprivate static let alphabetical: [LabelName] = allCases.sorted()
+
+  /// The position of the name in alphabetical order.
+  fileprivate var rank: Int {
+    switch self {
+    case .cluster: 0
+    case .from: 1
+    case .kind: 2
+    case .load: 3
+    case .operation: 4
+    case .region: 5
+    case .service: 6
+    case .to: 7
+    }
+  }
+
+  public static func < (a: LabelName, b: LabelName) -> Bool { a.rank < b.rank }
 }

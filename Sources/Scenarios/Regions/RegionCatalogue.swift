@@ -11,6 +11,8 @@ public struct RegionCatalogue: Sendable {
   /// In the order of `CloudProvider.allCases`.
   private let tables: [ProviderTable]
   private let names: RegionNames
+  /// Never iterated.
+  private let regionsByProvider: [CloudProvider: [CloudRegion]]
 
   private init(tables: [ProviderTable]) {
     precondition(tables.map(\.provider) == CloudProvider.allCases)
@@ -22,12 +24,13 @@ public struct RegionCatalogue: Sendable {
           coordinates: row.coordinates, rank: rank)
       }
     }
+    regionsByProvider = Dictionary(grouping: regions, by: \.provider)
     names = RegionNames(regions, rows: tables.flatMap(\.rows))
   }
 
-  /// The regions of one provider, in its own order. O(regions).
+  /// The regions of one provider, in its own order.
   public func regions(of provider: CloudProvider) -> [CloudRegion] {
-    regions.filter { $0.provider == provider }
+    regionsByProvider[provider] ?? []
   }
 
   /// The region written `provider:name`, such as `gcp:us-east1`. O(regions).

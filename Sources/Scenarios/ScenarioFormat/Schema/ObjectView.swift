@@ -16,16 +16,20 @@ struct ObjectView {
   }
 
   /// Returns the declaration of `key`, which must exist.
-  func field(_ key: String) -> SchemaField {
-    guard let field = fields.first(where: { $0.key == key }) else {
-      preconditionFailure("\(object.name) has no key \(key)")
-    }
-    return field
+  func field(_ key: String) -> SchemaField { fields[position(of: key)] }
+
+  /// Returns the position of `key` among the fields. Without optimization, a closure would copy
+  /// each field that it looks at.
+  private func position(of key: String) -> Int {
+    var position = 0
+    while position < fields.count, fields[position].key != key { position += 1 }
+    precondition(position < fields.count, "\(object.name) has no key \(key)")
+    return position
   }
 
   /// The value of `key`, unless it is absent or unreadable.
   func node(_ key: String) -> JSONNode? {
-    _ = field(key)
+    _ = position(of: key)
     return node[key].flatMap { $0.isInvalid ? nil : $0 }
   }
 
