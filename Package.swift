@@ -39,10 +39,16 @@ var frontendOptions: [String] = []
   frontendOptions = ["-enable-single-module-llvm-emission", "-gline-tables-only"]
 #endif
 
+/// The trait with which a dependent package trades a longer first build for faster tests. It
+/// optimizes the targets that a release build optimizes. Preconditions are still checked.
+let optimized: Trait = .trait(
+  name: "Optimized", description: "Compiles the simulators with optimization in a debug build.")
+
 /// How a target is compiled in a release build.
 enum Build {
   /// With SwiftPM's defaults, in a debug build too. This is required of `ConsensusTesting` and its
-  /// imports, so that testing a protocol in another package never depends on a flag.
+  /// imports, so that testing a protocol in another package never depends on a flag. The trait
+  /// `Optimized`, which that package must choose, is the one exception.
   case standard
   /// Optimized, for code of the programs that runs for each event or each byte of a large input.
   case optimized
@@ -56,13 +62,15 @@ enum Build {
 
 /// Returns the settings of a target that is compiled as `build`.
 @MainActor func settings(for build: Build) -> [SwiftSetting] {
-  guard build != .standard else { return settings }
+  let withTrait = BuildSettingCondition.when(configuration: .debug, traits: [optimized.name])
+  var ownDebugOptions = isSet("FEDSIM_INCREMENTAL") ? [] : debugOptions
+  if build == .standard { return settings + [.unsafeFlags(ownDebugOptions + ["-O"], withTrait)] }
   var releaseOptions = frontendOptions.flatMap { ["-Xfrontend", $0] }
   if build == .unoptimized { releaseOptions.append("-Onone") }
-  var ownDebugOptions = isSet("FEDSIM_INCREMENTAL") ? [] : debugOptions
   if build == .alwaysOptimized { ownDebugOptions.append("-O") }
   return settings + [
     .unsafeFlags(ownDebugOptions, .when(configuration: .debug)),
+    .unsafeFlags(build == .optimized ? ["-O"] : [], withTrait),
     .unsafeFlags(releaseOptions, .when(configuration: .release)),
   ]
 }
@@ -117,6 +125,7 @@ let package = Package(
     .executable(name: "fedsim", targets: ["fedsim"]),
     .executable(name: "bench", targets: ["fedsim-bench"]),
   ],
+  traits: [optimized],
   targets: [
     // Boxes for large values, a shared sort, and operations on arrays; `SimKernel` exports them.
     library("Containers", on: "Kernel", .standard),

@@ -2,7 +2,8 @@
 # Builds and tests a package that depends on this checkout through a git URL. Its targets have the
 # names that fedsim's targets would have without their prefix. It runs the README's test and
 # the examples in ConsensusProperties. With --scenarios, it also runs the guide's and the tutorial's
-# tests of ScenarioTesting, which builds the simulator again.
+# tests of ScenarioTesting, which builds the simulator again, and builds the guide's package, which
+# has the trait Optimized.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 unset FEDSIM_WARNINGS_AS_ERRORS FEDSIM_RUNS FEDSIM_SEED
@@ -119,17 +120,32 @@ check_quotation() {
   done < <(example "$1" "$(grep -c '^```text' "$root/$1")" text)
 }
 
-# A plain `swift test` would also build fedsim's programs, which takes minutes.
+# Prints the summary that the README's test has written to the log.
+summary() { sed -n '/^100 runs/,/^FEDSIM_RUNS/p' log; }
+
+# A plain `swift test` may also build fedsim's programs, which takes minutes.
 swift build --product userPackageTests >log 2>&1 || fail
 check DependentTests 'Executed 1 test, with 0 f'
 check 'RaftExamples|FederationExamples' 'Executed [1-9][0-9]* tests, with 0 f'
-check EtcdTests 'Executed 1 test, with 0 f'
+FEDSIM_RUNS=100 check EtcdTests 'add traits: ."Optimized"'
 check_quotation README.md
+unoptimized=$(summary | grep -v Optimized)
 if [ $# = 1 ]; then
   check 'ScenarioTests|ScenarioSuite' 'Executed 2 tests, with 0 f'
   grep -q 'with 2 tests .*passed' log || fail
   # The tutorial's property is false on purpose.
   if swift test --skip-build --filter FlagsTests >log 2>&1; then fail; fi
   check_quotation $tutorial
+
+  mkdir -p ../optimized/Tests/MyTests
+  cp Tests/MyTests/{EtcdTests,*Examples}.swift ../optimized/Tests/MyTests
+  cd ../optimized
+  sed -n '/^.. swift-tools-version/,/^  ])/p' "$root/Sources/Testing/Guide/libraries.md" |
+    sed "s|name: \"fedsim\", path: \"[^\"]*\"|url: \"file://$folder/fedsim\", from: \"1.0.0\"|" \
+      >Package.swift
+  swift build --product MyTestsPackageTests >log 2>&1 || fail
+  check 'RaftExamples|FederationExamples' 'Executed [1-9][0-9]* tests, with 0 f'
+  check EtcdTests 'Executed 1 test, with 0 f'
+  diff <(echo "$unoptimized") <(summary)
 fi
 echo "A package that depends on fedsim builds and passes its tests."

@@ -5,6 +5,10 @@ extension EtcdMember: PreparedSubject {
   package static var preparation: SubjectPreparation<EtcdMember> {
     var preparation = SubjectPreparation<EtcdMember>(
       runs: defaultClusterRuns, configuration: configuration)
+    // This specializes the simulator for etcd here. An unoptimized test would run its generic form.
+    preparation.runner = {
+      TrialRunner.withUsualObservers(Self.self, options: $0, $1, invariants: $2)
+    }
     preparation.stateVersion = { $0.view.version }
     preparation.adaptToScript = { options in
       options.isScripted = true

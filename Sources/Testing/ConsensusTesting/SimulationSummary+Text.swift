@@ -54,10 +54,19 @@ extension SimulationSummary: CustomStringConvertible {
     return kinds.count > 4 ? kinds.prefix(3) + ["and \(kinds.count - 3) more"] : kinds
   }
 
+  /// The line that names the trait `Optimized`; empty if the libraries are optimized already.
+  private static var traitAdvice: [String] {
+    #if DEBUG && !Optimized
+      ["for faster trials, add traits: [\"Optimized\"] to your dependency on fedsim"]
+    #else
+      []
+    #endif
+  }
+
   /// The lines that say how to run many more trials; empty if there were enough.
   private var thoroughCommand: [String] {
     guard let test, runs < Self.thoroughRuns else { return [] }
-    return [
+    return Self.traitAdvice + [
       "for 1,000 optimized trials, run:",
       "FEDSIM_RUNS=\(Self.thoroughRuns) \(FailureReport.releaseCommand) --filter "
         + shellQuoted(test.filter),

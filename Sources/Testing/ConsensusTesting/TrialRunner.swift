@@ -28,6 +28,14 @@ public struct TrialRunner {
     invariants: [ClusterInvariant<Node>] = []
   ) -> TrialRunner {
     if let own = prepared(options: options, configuration, invariants: invariants) { return own }
+    return withUsualObservers(subject, options: options, configuration, invariants: invariants)
+  }
+
+  /// Returns a runner whose observers check the built-in invariants that `configuration` selects.
+  @inlinable package static func withUsualObservers<Node: SimulatedNode>(
+    _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration,
+    invariants: [ClusterInvariant<Node>]
+  ) -> TrialRunner {
     func runner<Observer: WorldObserver>(_ observer: @escaping (Trial) -> Observer) -> TrialRunner {
       of(subject, options: options, configuration, invariants: invariants, watchedBy: observer)
     }

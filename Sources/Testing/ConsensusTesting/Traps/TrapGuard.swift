@@ -306,7 +306,9 @@ struct RunTimeout: Error {
       return nil
     }
 
-    #if DEBUG
+    #if DEBUG && Optimized
+      private static let debugBuildHint = "; a build without the trait Optimized gives details"
+    #elseif DEBUG
       private static let debugBuildHint = ""
     #else
       private static let debugBuildHint = "; a debug build gives details"
