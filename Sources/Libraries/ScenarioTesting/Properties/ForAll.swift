@@ -15,6 +15,11 @@ internal import FedsimSimKernel
 /// - Parameters:
 ///   - runs: The number of cases; nil for 100, or 10 in a debug build.
 ///   - folder: Where to save a failure; nil for `Fixtures/<test file>` beside the test's file.
+///   - function: The name of the test, from which the seeds follow.
+///   - fileID: The module and file of the test, from which they also follow.
+///   - filePath: The path of the test's file.
+///   - line: The line that a report names.
+///   - property: Draws values, and throws if the property does not hold for them.
 public func forAll(
   runs: Int? = nil, savingIn folder: String? = nil, function: String = #function,
   fileID: String = #fileID, filePath: String = #filePath, line: Int = #line,

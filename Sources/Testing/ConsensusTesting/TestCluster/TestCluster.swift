@@ -63,8 +63,13 @@ public struct TestCluster<Node: SimulatedNode> {
   /// The client never retries or follows a hint, and no partition separates it from its node. A
   /// node that is down responds with `.refused`.
   ///
-  /// - Parameter timeout: The time to wait; nil for the setting `load.timeout`. With `.zero`, the
-  ///   request stays in flight while the test continues.
+  /// - Parameters:
+  ///   - command: The request.
+  ///   - node: The node that receives it.
+  ///   - timeout: The time to wait; nil for the setting `load.timeout`. With `.zero`, the request
+  ///     stays in flight while the test continues.
+  ///   - fileID: The file that a report names for this step.
+  ///   - line: The line that it names.
   /// - Returns: The response; nil after the timeout, when the request may still take effect.
   @discardableResult public mutating func send(
     _ command: ClientCommand, to node: NodeID, timeout: SimDuration? = nil,
