@@ -11,7 +11,7 @@ extension ClientContext {
       let now = engine.now
       pending.drain {
         if observers.tracesSystem { traceObservation($0, to: &observers) }
-        observers.consume($0, at: now, self)
+        observers.consume($0, at: now, &self)
       }
       swap(&pending, &observations)
       endedOperations.empty()

@@ -54,6 +54,11 @@ struct ClientMetrics: Sendable {
     var unanswered: UnansweredWork = UnansweredWork()
     /// The outages of this load alone; nil if it is the only one of its region.
     var outages: RegionOutages?
+
+    /// With this function, the caller's subscript needs no optional chaining, and is inlined.
+    mutating func updateOutages(meter: Int, _ change: (inout OutageMeter) -> Void) {
+      outages?.update(meter: meter, change)
+    }
   }
 
   static let latencyMetrics: [Metric] = [
@@ -140,7 +145,7 @@ struct ClientMetrics: Sendable {
     outages[loads[load].cluster][region].updatePooled(kind, change)
     guard let own = RegionOutages.meterIndex(of: kind) else { return }
     change(&outages[loads[load].target][region].meters[own])
-    loads[load].outages?.update(meter: own, change)
+    loads[load].updateOutages(meter: own, change)
   }
 
   /// Returns the part of the run for a sample that is taken at `time`, or that began then.

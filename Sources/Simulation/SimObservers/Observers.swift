@@ -73,7 +73,10 @@ public struct Observers: Sendable {
   }
 
   /// Takes `now` from the caller, because reading it here can copy the engine.
-  mutating func consume(_ observation: RunObservation, at now: SimTime, _ context: ClientContext) {
+  /// `context` is `inout` only so that it is not copied for the observations that do not need it.
+  mutating func consume(
+    _ observation: RunObservation, at now: SimTime, _ context: inout ClientContext
+  ) {
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request):

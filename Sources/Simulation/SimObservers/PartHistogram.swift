@@ -13,21 +13,16 @@ struct PartHistogram: Sendable {
   private struct Row: Sendable {
     var count: Int64 = 0
     var latency: Int64 = 0
-    /// By `LatencyPart.rawValue`.
-    var parts: [Int64] = []
+    var parts: PartTimes = PartTimes()
     var labeled: TimeByCause<Relabeling> = TimeByCause()
 
-    mutating func add<Parts: RandomAccessCollection<Int64>>(
-      _ count: Int64, latency: Int64, _ parts: Parts, _ labeled: TimeByCause<Relabeling>
-    ) where Parts.Index == Int {
+    mutating func add(
+      _ count: Int64, latency: Int64, _ parts: PartTimes, _ labeled: TimeByCause<Relabeling>
+    ) {
       if !labeled.parts.isEmpty { self.labeled.add(labeled) }
       self.count += count
       self.latency += latency
-      if self.parts.isEmpty {
-        self.parts = Array(parts.prefix(PartHistogram.partCount))
-        return
-      }
-      for p in self.parts.indices { self.parts[p] += parts[p] }
+      self.parts.add(parts)
     }
   }
 
@@ -39,8 +34,6 @@ struct PartHistogram: Sendable {
   }
 
   var count: Int64 { rows.reduce(0) { $0 + $1.count } }
-
-  private static let partCount: Int = LatencyPart.allCases.count
 
   private static func index(of latency: Int64) -> Int {
     let bits = 64 - latency.leadingZeroBitCount
@@ -82,7 +75,7 @@ struct PartHistogram: Sendable {
     var seen: Int64 = 0
     var taken: Int64 = 0
     var latency: Int128 = 0
-    var parts = [Int128](repeating: 0, count: Self.partCount)
+    var parts = [Int128](repeating: 0, count: LatencyPart.allCases.count)
     var labeled = TimeByCause<Relabeling>()
     for position in positions where position > 0 {
       let row = rows[Int(position) - 1]

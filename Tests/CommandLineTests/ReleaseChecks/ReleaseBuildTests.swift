@@ -19,8 +19,8 @@ final class ReleaseBuildTests: XCTestCase {
       let events = try XCTUnwrap(output.firstMatch(of: /"events": (\d+)/)).output.1
       return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
     }
-    // These are 8% above the counts of release 0.7.0. Do not raise them.
-    let limits = [("stretched-three-regions", 4_000), ("federated-three-regions", 4_530)]
+    // These are 5% above the counts of the installed program. Do not raise them.
+    let limits = [("stretched-three-regions", 3_990), ("federated-three-regions", 4_440)]
     for (scenario, limit) in limits {
       let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
       XCTAssertLessThan(

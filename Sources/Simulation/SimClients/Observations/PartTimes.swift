@@ -17,4 +17,7 @@ public struct PartTimes: RandomAccessCollection, MutableCollection, Sendable {
     get { times[index] }
     set { times[index] = newValue }
   }
+
+  /// Adds each part of `other`. The caller must check that the total of the parts fits.
+  @inlinable public mutating func add(_ other: PartTimes) { times &+= other.times }
 }

@@ -202,8 +202,9 @@ extension ClientContext {
     engine.propose(mutation, request: id.request, at: member)
   }
 
-  /// Returns whether the cluster of `member` may write the key of the operation `id`.
-  private func ownsKey(of id: OperationID, _ member: MemberIndex) -> Bool {
+  /// Returns whether the cluster of `member` may write the key of the operation `id`. It is
+  /// mutating only to avoid a copy of `self`.
+  @inline(never) private mutating func ownsKey(of id: OperationID, _ member: MemberIndex) -> Bool {
     !isFederated || isOfAPIServer(id)
       || engine.keys.catalogue.owner(of: operations[id].key) == engine.cluster(of: member)
   }

@@ -2,9 +2,9 @@ import FedsimSimKernel
 
 /// Chooses an option in proportion to whole weights.
 public struct WeightedChoice<Option: Sendable>: Sendable {
-  private let options: [Option]
-  private let cumulative: [UInt64]
-  private var draws: Draws
+  @usableFromInline let options: [Option]
+  @usableFromInline let cumulative: [UInt64]
+  @usableFromInline var draws: Draws
 
   /// At least one option; weights are at least 1.
   public init(_ weighted: [(option: Option, weight: Int)], draws: Draws) {
@@ -19,7 +19,7 @@ public struct WeightedChoice<Option: Sendable>: Sendable {
   }
 
   /// The next choice; one draw, even when there is a single option.
-  public mutating func next() -> Option {
+  @inlinable public mutating func next() -> Option {
     let target = draws.below(cumulative[cumulative.count - 1])
     var index = 0
     while cumulative[index] <= target { index += 1 }

@@ -306,9 +306,7 @@ struct RunTimeout: Error {
       return nil
     }
 
-    #if DEBUG && Optimized
-      private static let debugBuildHint = "; a build without the trait Optimized gives details"
-    #elseif DEBUG
+    #if DEBUG
       private static let debugBuildHint = ""
     #else
       private static let debugBuildHint = "; a debug build gives details"
