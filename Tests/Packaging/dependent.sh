@@ -120,8 +120,8 @@ check_quotation() {
   done < <(example "$1" "$(grep -c '^```text' "$root/$1")" text)
 }
 
-# Prints the summary that the README's test has written to the log.
-summary() { sed -n '/^100 runs/,/^FEDSIM_RUNS/p' log; }
+# Prints the summary that the README's test has written to the log, without its advice.
+summary() { sed -n '/^100 runs/,/^for /p' log | grep -v '^for '; }
 
 # A plain `swift test` may also build fedsim's programs, which takes minutes.
 swift build --product userPackageTests >log 2>&1 || fail
@@ -129,7 +129,7 @@ check DependentTests 'Executed 1 test, with 0 f'
 check 'RaftExamples|FederationExamples' 'Executed [1-9][0-9]* tests, with 0 f'
 FEDSIM_RUNS=100 check EtcdTests 'add traits: ."Optimized"'
 check_quotation README.md
-unoptimized=$(summary | grep -v Optimized)
+unoptimized=$(summary)
 if [ $# = 1 ]; then
   check 'ScenarioTests|ScenarioSuite' 'Executed 2 tests, with 0 f'
   grep -q 'with 2 tests .*passed' log || fail
@@ -145,7 +145,7 @@ if [ $# = 1 ]; then
       >Package.swift
   swift build --product MyTestsPackageTests >log 2>&1 || fail
   check 'RaftExamples|FederationExamples' 'Executed [1-9][0-9]* tests, with 0 f'
-  check EtcdTests 'Executed 1 test, with 0 f'
+  check EtcdTests '^FEDSIM_RUNS=1000 swift test --filter'
   diff <(echo "$unoptimized") <(summary)
 fi
 echo "A package that depends on fedsim builds and passes its tests."

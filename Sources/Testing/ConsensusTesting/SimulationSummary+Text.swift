@@ -54,23 +54,21 @@ extension SimulationSummary: CustomStringConvertible {
     return kinds.count > 4 ? kinds.prefix(3) + ["and \(kinds.count - 3) more"] : kinds
   }
 
-  /// The line that names the trait `Optimized`; empty if the libraries are optimized already.
-  private static var traitAdvice: [String] {
-    #if DEBUG && !Optimized
-      ["for faster trials, add traits: [\"Optimized\"] to your dependency on fedsim"]
-    #else
-      []
-    #endif
-  }
-
   /// The lines that say how to run many more trials; empty if there were enough.
   private var thoroughCommand: [String] {
     guard let test, runs < Self.thoroughRuns else { return [] }
-    return Self.traitAdvice + [
-      "for 1,000 optimized trials, run:",
-      "FEDSIM_RUNS=\(Self.thoroughRuns) \(FailureReport.releaseCommand) --filter "
-        + shellQuoted(test.filter),
-    ]
+    #if DEBUG && Optimized
+      // The existing build is fast enough, and a first release build would take minutes.
+      let (lines, command) = (["for 1,000 trials, run:"], "swift test")
+    #elseif DEBUG
+      let trait = "for faster trials, add traits: [\"Optimized\"] to your dependency on fedsim"
+      let lines = [trait, "for 1,000 optimized trials, run:"]
+      let command = FailureReport.releaseCommand
+    #else
+      let (lines, command) = (["for 1,000 optimized trials, run:"], FailureReport.releaseCommand)
+    #endif
+    let filter = shellQuoted(test.filter)
+    return lines + ["FEDSIM_RUNS=\(Self.thoroughRuns) \(command) --filter \(filter)"]
   }
 
   /// Returns the names of those of `checks` that never applied.
