@@ -103,6 +103,9 @@ extension Member {
     note(.start(node.options))
   }
 
+  /// Undoes `keepNotes`.
+  package mutating func stopKeepingNotes() { (keepsNotes, notesHaveStatus) = (false, false) }
+
   /// Puts the notes since the last call in the place of `old`, whose room is used again.
   public mutating func takeNotes(into old: inout [CoreNote]) {
     old.empty()

@@ -64,8 +64,8 @@ public struct Engine {
   var isVerbose: Bool = false
   /// Whether the layers above Raft emit the observations that only a trace needs.
   public var tracesSystem: Bool = false
-  /// The cluster whose Raft steps are emitted; nil for none.
-  var tracedCluster: ClusterID?
+  /// Whether the Raft steps of any cluster are emitted (`Group.isTraced`).
+  var tracesRaft: Bool = false
 }
 
 // Shorthands for reading the state.

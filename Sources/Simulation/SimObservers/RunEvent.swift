@@ -9,7 +9,7 @@ import FedsimSimKernel
 
 /// Something that happened in a traced run, at the engine's current time.
 public enum RunEvent: Sendable {
-  /// Something happened to the Raft node of a member of the followed cluster.
+  /// Something happened to the Raft node of a member of a followed cluster.
   case raft(MemberIndex, RaftActivity)
   case timeline(TimelineEvent)
   case roleChanged(MemberIndex, MemberOutput.RoleChange)

@@ -92,6 +92,16 @@ final class StepLog {
     return run.engine.network.medianDelay(of: path).nanoseconds
   }
 
+  /// Returns the median round trip from `member` to the nearest majority of the voters; nil if it
+  /// reaches none.
+  func roundTripToQuorum(from member: MemberIndex) -> Int64? {
+    let voters = voters(knownTo: member)
+    let times = voters.filter { run.engine.reaches($0, from: member) }.map {
+      $0 == member ? 0 : delay(from: member, to: $0) + delay(from: $0, to: member)
+    }
+    return times.sorted().dropFirst(voters.count / 2).first
+  }
+
   /// Appends a step that ends now, and began at `start` or else now.
   @discardableResult func add(
     _ kind: StepKind, _ label: String, _ shape: Diagram.Shape, since start: Int64? = nil,

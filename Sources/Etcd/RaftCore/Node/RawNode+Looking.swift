@@ -111,6 +111,11 @@ extension RawNode {
   /// Ticks since the leader was heard or, on a leader, since the last quorum check.
   public var electionElapsed: Int { unsafe box.core.raft.electionElapsed }
 
+  /// The votes or pre-votes that a candidate has counted. Its own vote counts once it is durable.
+  package var grantedVoteCount: Int {
+    unsafe box.core.raft.votes.counts(among: box.core.raft.members.progress).granted
+  }
+
   /// No configuration change is proposed before this index is applied.
   public var pendingConfIndex: LogIndex { unsafe box.core.raft.pendingConfIndex }
 

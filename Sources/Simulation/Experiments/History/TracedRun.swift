@@ -39,6 +39,11 @@ package final class TracedRun {
     if let request, case .client(let id) = RequestOwner(request.id) { followed = (id, request.due) }
   }
 
+  /// Stops reporting the Raft activity of `cluster`.
+  package func unfollow(_ cluster: ClusterID) {
+    simulation.system.engine.stopEmittingRaftActivity(of: cluster)
+  }
+
   /// Simulates up to `limit`, and passes each event to `consume`, which returns whether to go on.
   /// `progress` is called now and then, and does the same. Returns false if `progress` stopped it.
   package func run(

@@ -97,7 +97,7 @@ extension Engine {
 
   /// Turns on the observations of everything that happens to the Raft nodes of `cluster`.
   public mutating func emitRaftActivity(of cluster: ClusterID) {
-    tracedCluster = cluster
+    (tracesRaft, groups[cluster].isTraced) = (true, true)
     for member in groups[cluster].members {
       members[member].keepNotes()
       emitDetails(of: member)
@@ -106,8 +106,15 @@ extension Engine {
     }
   }
 
+  /// Undoes `emitRaftActivity`.
+  package mutating func stopEmittingRaftActivity(of cluster: ClusterID) {
+    groups[cluster].isTraced = false
+    tracesRaft = groups.contains(where: \.isTraced)
+    for member in groups[cluster].members { members[member].stopKeepingNotes() }
+  }
+
   func trace(_ member: MemberIndex, _ activity: @autoclosure () -> RaftActivity) {
-    if tracedCluster == cluster(of: member) { emit(.raft(member, activity())) }
+    if tracesRaft, groups[cluster(of: member)].isTraced { emit(.raft(member, activity())) }
   }
 
   func emitTimeline(_ kind: TimelineEvent.Kind, _ member: MemberIndex, term: Term = 0) {

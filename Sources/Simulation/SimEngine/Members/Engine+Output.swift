@@ -27,7 +27,7 @@ extension Engine {
       runtimes[member].hasReadRetry = true
       schedule(timer: .readRetry, for: member, at: max(time, now), .timer)
     }
-    if isVerbose || tracedCluster != nil { emitDetails(of: member) }
+    if isVerbose || tracesRaft { emitDetails(of: member) }
     for i in 0..<output.roleChanges.count { handleRoleChange(of: member, output.roleChanges[i]) }
     if !output.applied.isEmpty { recordApplied(by: member) }
     if output.isAlarmDue { proposeLater(members[member].noSpaceAlarm, at: member) }

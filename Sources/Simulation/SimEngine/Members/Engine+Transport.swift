@@ -166,7 +166,7 @@ extension Engine {
       return
     }
     let cluster = cluster(of: member)
-    if tracedCluster != nil { traceDelivery(of: slot, to: member) }
+    if tracesRaft { traceDelivery(of: slot, to: member) }
     packets[slot].deliver(
       to: &members[member], &runtimes[member].forwarding, at: now, &groups[cluster].traces, &output)
     packets.free(slot)

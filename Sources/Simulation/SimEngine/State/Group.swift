@@ -29,6 +29,8 @@ public struct Group: Sendable {
   /// The processors that all members share; nil if each has its own.
   var sharedProcessors: ProcessorPool?
   var idleState: IdleState = .never
+  /// Whether the Raft steps of its members are emitted.
+  var isTraced: Bool = false
   var revisionAtLastCompaction: Revision?
 
   /// Creates the state of a cluster. In a run with many clusters, each keeps fewer traces.

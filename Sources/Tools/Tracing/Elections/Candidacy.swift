@@ -5,8 +5,8 @@ import FedsimSimEngine
 final class Candidacy {
   /// Why a campaign gave the cluster no leader that serves. If several apply, the first counts.
   enum Failure: Int, CaseIterable, Comparable {
-    case deposed, noMajority, lateVotes, splitVote, staleLog, leaderStickiness, lostMessages
-    case reconnecting, overtaken
+    case deposed, noMajority, slowDisk, lateVotes, splitVote, staleLog, leaderStickiness
+    case lostMessages, reconnecting, unanswered, overtaken
 
     static func < (a: Failure, b: Failure) -> Bool { a.rawValue < b.rawValue }
 
@@ -14,12 +14,14 @@ final class Candidacy {
       switch self {
       case .deposed: "the winner is deposed before it commits anything"
       case .noMajority: "the candidate cannot reach a majority"
+      case .slowDisk: "the members wait for their disks to store the votes"
       case .lateVotes: "votes arrive only after the candidate has given up"
       case .splitVote: "of a split vote"
       case .staleLog: "a voter has a newer log than the candidate"
       case .leaderStickiness: "voters that still follow the leader ignore the request"
       case .lostMessages: "messages are lost"
       case .reconnecting: "the members wait for TCP's next retransmission"
+      case .unanswered: "too few votes arrive in time"
       case .overtaken: "another candidate is ahead"
       }
     }
@@ -43,6 +45,8 @@ final class Candidacy {
   var lostAppends: [MemberIndex] = []
   /// Whether the member has timed out again or become a follower.
   var isOver: Bool = false
+  /// Whether the member has won, and has committed its first entry.
+  var hasServed: Bool = false
 
   init(of member: MemberIndex, opening: TracedStep) {
     (self.member, self.opening, latest) = (member, opening, opening)

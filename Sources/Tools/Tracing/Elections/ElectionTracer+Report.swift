@@ -181,14 +181,8 @@ extension ElectionTracer {
     else { return nil }
     let timeout = log.group.electionTimeout.nanoseconds
     let range = PlainNumber.range(timeout, 2 * timeout - log.group.heartbeat.nanoseconds)
-    let engine = log.run.engine
-    let roundTrips = log.members.filter(engine.reachesQuorum).compactMap { member -> Int64? in
-      let voters = log.voters(knownTo: member)
-      let times = voters.filter { engine.reaches($0, from: member) }.map {
-        $0 == member ? 0 : log.delay(from: member, to: $0) + log.delay(from: $0, to: member)
-      }
-      return times.sorted().dropFirst(voters.count / 2).first
-    }
+    let roundTrips = log.members.filter(log.run.engine.reachesQuorum)
+      .compactMap(log.roundTripToQuorum)
     let sentence = "Each election timeout is drawn from \(range)"
     guard let roundTrip = roundTrips.min(), roundTrip * 3 >= timeout else {
       // A member that restarts shortens its first timeout.

@@ -83,6 +83,7 @@ final class ElectionTracer {
     switch note.step {
     case .start: return
     case .tick where isCampaigning && after.electionElapsed == 0:
+      if let expired = currentCampaign(of: member) { recordTimeout(of: expired) }
       beginCampaign(of: member, with: log.add(.timeout, timeoutLabel(before), lane))
     case .request(let message) where message.type == .hup && isCampaigning:
       beginCampaign(of: member, with: log.add(.campaign, "campaigns at once", lane))
@@ -113,7 +114,20 @@ final class ElectionTracer {
     return before.lead == .none ? "timeout: still no leader" : "timeout: no heartbeat for \(time)"
   }
 
-  private func beginCampaign(of member: MemberIndex, with opening: TracedStep) {
+  /// Gives a reason to a campaign that has timed out, unless a voter has refused or ignored it.
+  private func recordTimeout(of campaign: Candidacy) {
+    guard campaign.failures.isEmpty else { return }
+    // Only real votes are written to the disk.
+    let voting = (campaign.votingStart?.end ?? log.now)..<log.now
+    let voters = log.voters(knownTo: campaign.member)
+    let ready = voters.filter {
+      log.run.engine.isRunning($0) && log.timeInFsync($0, in: voting) * 2 <= voting.count
+    }
+    let isStalled = !ready.contains(campaign.member) || ready.count <= voters.count / 2
+    campaign.failures.append(!voting.isEmpty && isStalled ? .slowDisk : .unanswered)
+  }
+
+  func beginCampaign(of member: MemberIndex, with opening: TracedStep) {
     currentCampaign(of: member)?.isOver = true
     let campaign = Candidacy(of: member, opening: opening)
     let isViable = log.run.engine.reachesQuorum(member)
@@ -165,7 +179,9 @@ final class ElectionTracer {
         campaign.latest = log.add(.elected, label, lane, after: campaign.latest)
         campaign.victory = (campaign.latest, state.lastIndex)
       }
-      guard let victory = campaign.victory, state.commit >= victory.firstIndex else { return }
+      guard let victory = campaign.victory, state.commit >= victory.firstIndex, !campaign.hasServed
+      else { return }
+      campaign.hasServed = true
       let step = log.add(.serve, "commits, and serves", lane, after: campaign.latest)
       guard log.now >= choice.election.start.nanoseconds else { return }
       (outcome, isFinished) = ((campaign, step), true)

@@ -2,7 +2,7 @@ import FedsimDocuments
 import FedsimExperiments
 import FedsimSimKernel
 
-/// Tells what happens in a run while it is simulated, in the words of an outage's trace.
+/// Describes a run while it is simulated, in the words of the traces of outages and elections.
 package final class RunCommentary {
   package struct Remark: Equatable, Sendable {
     package enum Topic: Sendable { case disruption, harm, other }
@@ -23,16 +23,20 @@ package final class RunCommentary {
 
   private var disruptions: DisruptionLog
   private let tracer: OutageTracer
+  private let campaigns: FailedCampaigns
 
   /// `run` must trace the whole system, and must not have begun.
   package init(_ run: TracedRun) {
     disruptions = DisruptionLog(run.engine.plan)
     tracer = OutageTracer(run, TraceQuery(subject: .outage), from: .zero)
+    campaigns = FailedCampaigns(run)
     // A line that stands for several events keeps the time of the first.
     tracer.log.usualGap = .seconds(3)
   }
 
   package func consume(_ event: RunEvent) {
+    campaigns.consume(event)
+    if case .raft = event { return }
     disruptions.consume(event)
     tracer.consume(event)
   }
@@ -40,7 +44,7 @@ package final class RunCommentary {
   /// A number that grows with every new remark.
   package var revision: Int {
     let ended = disruptions.all.count { $0.end != nil }
-    return tracer.log.begunCount + disruptions.all.count + ended
+    return tracer.log.begunCount + disruptions.all.count + ended + campaigns.revision
   }
 
   /// The remarks so far, which are not in the order of their times.
@@ -55,6 +59,6 @@ package final class RunCommentary {
       let topic: Remark.Topic = Self.harms.contains(entry.kind) ? .harm : .other
       all.append(Remark(entry.text(entry), at: entry.first, topic))
     }
-    return all
+    return all + campaigns.remarks
   }
 }
