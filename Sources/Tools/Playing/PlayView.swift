@@ -14,7 +14,7 @@ struct PlayView {
   }
 
   /// The speeds, in thousandths of real time.
-  private static let speeds: [Int64] = [2, 20, 200, 1_000, 5_000, 20_000]
+  private static let speeds: [Int64] = [20, 200, 1_000, 5_000, 20_000]
   private static let realTime: Int64 = 1_000
 
   var page: Page = .designs

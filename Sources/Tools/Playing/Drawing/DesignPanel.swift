@@ -7,29 +7,54 @@ import FedsimTracing
 
 /// Draws the rows of one design.
 struct DesignPanel {
-  /// The latencies from which a bar has each further height.
-  private static let barLimits: [SimDuration] = [5, 10, 30, 100, 300, 1_000, 3_000].map {
-    .milliseconds($0)
+  /// How many rows a design gets, from the fewest. Each level adds to the one before.
+  enum Detail: CaseIterable, Comparable {
+    case compact
+    /// Messages have a row for each direction.
+    case directions
+    /// The members that share a region have an election timer each.
+    case timers
+    case tallCharts
+    /// Those members also have a log each.
+    case logs
   }
-  /// The columns that the figure beside a chart takes, and the entries that a log shows.
-  private static let figureWidth: Int = 10
-  private static let logEntries: Int64 = 8
+
+  private static let tallChartHeight: Int = 3
 
   let scene: Scene
   let label: String
   let color: Style
   let layout: RegionColumns
   let glyphs: Glyphs
-  /// Whether all messages have labels, and whether each direction has a row of its own.
+  /// Whether all messages have labels.
   let labelsMessages: Bool
-  let separatesDirections: Bool
+  let detail: Detail
+
+  private var hasTitleRow: Bool {
+    scene.lanes.count > 1 || terminalSafe(label).columns > layout.labelWidth
+  }
+
+  private var chartHeight: Int { detail >= .tallCharts ? Self.tallChartHeight : 1 }
+
+  /// The number of `lines`, which is much cheaper to compute than they are.
+  var height: Int {
+    let messageRows = scene.roundTrips == nil ? 0 : detail >= .directions ? 2 : 1
+    let chartRows = scene.clients.contains { $0 != nil } ? chartHeight : 0
+    let namedRows = (scene.lanes.count > 1 ? 2 : 1) + (scene.objectNames + scene.serviceNames).count
+    let laneRows = scene.lanes.map { lane in
+      let members = lane.compactMap { $0?.members.count }.reduce(1, max)
+      return namedRows + (detail >= .timers ? members : 1) + (detail >= .logs ? members : 1)
+    }
+    let otherRows = (hasTitleRow ? 1 : 0) + (scene.hiddenClusterCount > 0 ? 1 : 0)
+    return messageRows + chartRows + laneRows.reduce(0, +) + otherRows
+  }
 
   var lines: [Line] {
     let title = Span(label, color)
     guard scene.lanes.count > 1 else {
-      let (lane, fits) = (scene.lanes.first ?? [], terminalSafe(label).columns <= layout.labelWidth)
-      let members = memberRows(of: lane, label: fits ? title : Span("  members"))
-      return (fits ? [] : [Line([title])]) + members + trafficRows + holdingRows(of: lane)
+      let lane = scene.lanes.first ?? []
+      let members = memberRows(of: lane, label: hasTitleRow ? Span("  members") : title)
+      return (hasTitleRow ? [Line([title])] : []) + members + trafficRows + holdingRows(of: lane)
     }
     var lines = [Line([title])] + trafficRows
     for lane in scene.lanes {
@@ -53,64 +78,33 @@ struct DesignPanel {
     row(label) { column in lane.dropFirst(column).first?.map(cell) ?? [] }
   }
 
-  // MARK: Members
+  /// Returns as many rows as the highest cell needs, with the `label` in the row `labelRow`.
+  private func rows(_ label: String, labelRow: Int = 0, cells: [[[Span]]]) -> [Line] {
+    (0..<cells.map(\.count).reduce(0, max)).map { index in
+      row(Span(index == labelRow ? "  " + label : "")) { cells[$0].dropFirst(index).first ?? [] }
+    }
+  }
 
   private func memberRows(of lane: [Scene.Place?], label: Span) -> [Line] {
-    [row(label, of: lane, cell: roles), row(Span("  log"), of: lane, cell: logs)]
-  }
-
-  private func style(of role: Scene.Member.Role) -> Style {
-    switch role {
-    case .leader: color
-    case .follower, .learner: .plain
-    case .candidate, .preCandidate, .down, .paused, .starting: .harm
-    }
-  }
-
-  private func roles(of place: Scene.Place) -> [Span] {
-    let hub = place.isHub ? ", hub" : ""
-    if place.members.count == 1, let member = place.members.first {
-      let role = "\(glyphs.symbol(of: member.role)) \(member.role.rawValue)"
-      let texts = ["\(role), term \(member.term)\(hub)", "\(role), t\(member.term)\(hub)"]
-      return [Span(layout.fitting(texts + ["\(role) t\(member.term)"]), style(of: member.role))]
-    }
-    let symbols = place.members.map { Span(glyphs.symbol(of: $0.role), style(of: $0.role)) }
-    let terms = place.members.map { "\($0.term)" }
-    let isUniform = terms.distinct.count == 1
-    let text = (isUniform ? " term \(terms[0])" : " terms " + terms.joined(separator: " ")) + hub
-    let warning = ", no leader"
-    let hasRoom = symbols.count + text.count + warning.count <= layout.textWidth
-    return symbols + [Span(text), Span(place.hasLeader || !hasRoom ? "" : warning, .harm)]
-  }
-
-  /// Draws the last entries of a single member's log, or else the last index of each member's.
-  private func logs(of place: Scene.Place) -> [Span] {
-    guard place.members.count == 1, let member = place.members.first else {
-      let each = place.members.map {
-        ($0.commitIndex < $0.lastIndex ? glyphs.uncommitted : glyphs.committed) + "\($0.lastIndex)"
-      }
-      let indexes = place.members.map(\.lastIndex).ordered().map(\.grouped)
-      let range = [indexes[0], indexes[indexes.count - 1]].distinct.joined(separator: " to ")
-      return [Span(layout.fitting([each.joined(separator: " "), range]))]
-    }
-    let first = max(1, place.highestIndex - Self.logEntries + 1)
-    let entries = (first..<first + Self.logEntries).map { index -> String in
-      if index <= member.commitIndex { return glyphs.committed }
-      if index <= member.lastIndex { return glyphs.uncommitted }
-      return index <= place.highestIndex ? glyphs.absent : " "
-    }
-    let (bar, index) = (entries.joined(), member.lastIndex.grouped)
-    let missing = place.highestIndex - member.lastIndex
-    guard missing >= Self.logEntries else { return [Span("\(bar) \(index)")] }
-    let text = "\(index), \(missing.grouped) behind"
-    return [Span(layout.fitting(["\(bar) \(text)", text]), style(of: member.role))]
+    let cells = MemberCells(color: color, width: layout.textWidth, glyphs: glyphs)
+    let elections = lane.map { $0.map { cells.election(in: $0, listsEach: detail >= .timers) } }
+    let logs = lane.map { $0.map { cells.logs(in: $0, listsEach: detail >= .logs) } }
+    return [row(label, of: lane, cell: cells.roles)]
+      + rows("election", cells: elections.map { $0 ?? [] })
+      + rows("log", cells: logs.map { $0 ?? [] })
   }
 
   // MARK: Messages and latencies
 
   private var trafficRows: [Line] {
-    let hasClients = scene.clients.contains { $0 != nil }
-    return messageRows + (hasClients ? [row(Span("  " + scene.requestNoun), cell: chart)] : [])
+    let chart = LatencyBars(
+      color: color, width: layout.textWidth,
+      height: chartHeight, glyphs: glyphs)
+    let cells = scene.clients.enumerated().map { column, clients in
+      let isLost = scene.disconnections.contains { $0.column == column && $0.isLost }
+      return clients.map { chart.rows(of: $0, isLost: isLost) } ?? []
+    }
+    return messageRows + rows(scene.requestNoun, labelRow: chart.height - 1, cells: cells)
   }
 
   private var messageRows: [Line] {
@@ -118,40 +112,13 @@ struct DesignPanel {
     guard hasSeveralRegions else { return [] }
     let rightwards = scene.messages.filter { $0.to > $0.from }
     let leftwards = scene.messages.filter { $0.to < $0.from }
-    let groups = separatesDirections ? [rightwards, leftwards] : [scene.messages]
+    let groups = detail >= .directions ? [rightwards, leftwards] : [scene.messages]
     return groups.enumerated().map { index, messages in
       var row = MessageRow(layout, glyphs, walls: layout.visible.filter(hasWall))
       row.draw(messages, labelsAll: labelsMessages, color: color)
       let label = index == 0 ? "  messages" : ""
       return Line([Span(label.paddedRight(to: layout.labelWidth))] + row.spans)
     }
-  }
-
-  private func chart(of column: Int) -> [Span] {
-    guard let clients = scene.clients[column] else { return [] }
-    let width = max(1, layout.textWidth - Self.figureWidth)
-    let current = [clients.currentSecond].filter { $0 != .idle }
-    let seconds = (clients.seconds + current).suffix(width)
-    var spans = [Span(String(repeating: " ", count: width - seconds.count))]
-    var latest: SimDuration?
-    for second in seconds {
-      switch second {
-      case .idle: spans.append(Span(" "))
-      case .unserved: spans.append(Span(glyphs.failure, .harm))
-      case .served(let latency):
-        latest = latency
-        spans.append(Span(glyphs.bars[Self.barLimits.count { $0 <= latency }], color))
-      }
-    }
-    if clients.isUnserved {
-      return spans + [Span(clients.isFailing ? " failing" : " no answer", .bad)]
-    }
-    if seconds.last == .idle,
-      scene.disconnections.contains(where: { $0.column == column && $0.isLost })
-    {
-      return spans + [Span(" lost", .harm)]
-    }
-    return spans + [latest.map { Span(" " + $0.plainText) } ?? Span(" none", .faint)]
   }
 
   // MARK: Objects and services
@@ -161,7 +128,9 @@ struct DesignPanel {
       row(Span("  " + name), of: lane) { object($0.objects[index], isOwner: $0.owns[index]) }
     }
     let services = scene.serviceNames.enumerated().map { index, name in
-      row(Span("  " + name), of: lane) { service($0.services[index]) }
+      row(Span("  " + name), of: lane) {
+        service($0.services[index], isExported: scene.isExported[index])
+      }
     }
     return objects + services
   }
@@ -181,11 +150,13 @@ struct DesignPanel {
     }
   }
 
-  private func service(_ period: ObjectHistory.Period?) -> [Span] {
+  private func service(_ period: ObjectHistory.Period?, isExported: Bool) -> [Span] {
     guard let period else { return [] }
     let count = period.value?.split(separator: ObjectHistory.siblingSeparator).count ?? 0
     guard period.condition != .current else {
-      guard let listed = period.value else { return [Span("not discovered", .faint)] }
+      guard let listed = period.value else {
+        return [Span(isExported ? "not discovered" : "not exported", .faint)]
+      }
       let shorter = count > 1 ? ["in \(count) clusters"] : []
       return [Span(layout.fitting(["in \(listed)"] + shorter))]
     }

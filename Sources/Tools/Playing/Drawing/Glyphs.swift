@@ -22,6 +22,10 @@ struct Glyphs {
   var uncommitted: String { isASCII ? "o" : "□" }
   var absent: String { isASCII ? "." : "·" }
 
+  /// The parts of an election timer that remain and that have run down.
+  var remaining: String { isASCII ? "=" : "█" }
+  var elapsed: String { isASCII ? "." : "░" }
+
   /// The eight heights of a chart, from the lowest.
   var bars: [String] { (isASCII ? "_.-=+*#@" : "▁▂▃▄▅▆▇█").map(String.init) }
   var failure: String { isASCII ? "x" : "×" }

@@ -50,13 +50,13 @@ package struct KeyGuide {
     let symbols = roles.map { "\(glyphs.symbol(of: $0)) \($0.rawValue)" }
     let entries =
       "\(glyphs.committed) committed, \(glyphs.uncommitted) not yet, or \(glyphs.absent) missing"
-    let bars = glyphs.bars
-    let scale = "\(bars[0]) <5 ms, \(bars[2]) 10 ms, \(bars[4]) 100 ms, \(bars[6]) 1 s"
+    let timer = String(repeating: glyphs.remaining, count: 3) + glyphs.elapsed
     var legend: [(name: String, effect: String)] = [
       ("members", symbols.joined(separator: ", ")),
+      ("election", "\(timer) A timer runs down until a heartbeat refills it."),
       ("log", "The last index. An entry is \(entries)."),
       ("messages", "Each goes to the region with the number at its arrow."),
-      ("writes", "Median by second: \(scale), \(glyphs.failure) no success."),
+      ("writes", "The median of each second, on a log scale; \(glyphs.failure) no success."),
     ]
     if let object = scenes.flatMap(\.objectNames).first {
       legend.append((object, "An object, with the value that each region holds."))
@@ -66,7 +66,8 @@ package struct KeyGuide {
     }
     let marks = "\(glyphs.fault) faults, \(glyphs.present) now, \(glyphs.laterChange) later changes"
     legend.append(("time line", marks))
-    return (legend + Self.keys).flatMap(lines)
+    // Every footer has the last two keys.
+    return (legend + Self.keys.dropLast()).flatMap(lines)
   }
 
   private func lines(of entry: (name: String, effect: String)) -> [Line] {

@@ -8,8 +8,6 @@ struct PlayFrame {
   /// The smallest terminal in which the designs are drawn, and the usual height.
   private static let smallest: (columns: Int, rows: Int) = (40, 12)
   private static let usualRows: Int = 24
-  /// The height from which messages have a row for each direction.
-  private static let tallRows: Int = 32
   private static let fewestEventRows: Int = 3
 
   private(set) var lines: [Line] = []
@@ -50,7 +48,7 @@ struct PlayFrame {
     switch view.page {
     case .help: body = scrolled(guide.helpPage(for: scenes), to: room)
     case .allEvents: body = allEvents(in: room)
-    case .designs: body = designs(in: room, isTall: height >= Self.tallRows, mayGrow: mayGrow)
+    case .designs: body = designs(in: room, mayGrow: mayGrow)
     }
     return top + body + Array(repeating: .blank, count: max(0, room - body.count)) + bottom
   }
@@ -107,22 +105,29 @@ struct PlayFrame {
 
   // MARK: The pages
 
-  private mutating func designs(in room: Int, isTall: Bool, mayGrow: Bool) -> [Line] {
+  private mutating func designs(in room: Int, mayGrow: Bool) -> [Line] {
     let layout = RegionColumns(count: script.regions.count, selected: view.column, width: width)
-    let panels = scenes.enumerated().map { design, scene in
-      DesignPanel(
-        scene: scene, label: script.labels[design], color: .series(design), layout: layout,
-        glyphs: glyphs, labelsMessages: view.isSlow, separatesDirections: isTall
-      ).lines
-    }
-    let all = Array(panels.joined(separator: [.blank]))
     // The names of the regions and the blank line before the events take a row each.
     let shared = room - 2
+    // The designs get more detail as long as that leaves a third of the rows to the events.
+    let detail = DesignPanel.Detail.allCases.last { detail in
+      let height = panels(layout, detail).reduce(-1) { $0 + $1.height + 1 }
+      return height * 3 <= shared * 2
+    }
+    let all = Array(panels(layout, detail ?? .compact).map(\.lines).joined(separator: [.blank]))
     let fewestEventRows = min(Self.fewestEventRows, shared / 3)
     let shown = mayGrow ? all : scrolled(all, to: shared - fewestEventRows)
     let eventRows = max(fewestEventRows, shared - shown.count)
     let events = EventList(script, scenes).lines(width: width, rows: eventRows)
     return [regionNames(layout)] + shown + [.blank] + events
+  }
+
+  private func panels(_ layout: RegionColumns, _ detail: DesignPanel.Detail) -> [DesignPanel] {
+    scenes.enumerated().map { design, scene in
+      DesignPanel(
+        scene: scene, label: script.labels[design], color: .series(design), layout: layout,
+        glyphs: glyphs, labelsMessages: view.isSlow, detail: detail)
+    }
   }
 
   private func regionNames(_ layout: RegionColumns) -> Line {

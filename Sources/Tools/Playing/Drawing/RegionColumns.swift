@@ -3,7 +3,7 @@ import FedsimText
 
 /// The division of a row into a label and the cells of the regions that fit.
 struct RegionColumns {
-  private static let cellWidths: ClosedRange<Int> = 20...40
+  private static let cellWidths: ClosedRange<Int> = 20...48
   /// The columns at the start of a cell, which hold the wall of a partition.
   private static let gutter: Int = 2
 
@@ -34,9 +34,7 @@ struct RegionColumns {
   }
 
   /// Returns the first of `texts` that fits a cell, or else the last.
-  func fitting(_ texts: [String]) -> String {
-    texts.first { terminalSafe($0).columns <= textWidth } ?? texts.last ?? ""
-  }
+  func fitting(_ texts: [String]) -> String { texts.first(fitting: textWidth) }
 
   /// Returns a row with `label`, and the `cell` of each visible region behind its `wall`.
   func row(_ label: Span, wall: (Int) -> Span? = { _ in nil }, cell: (Int) -> [Span]) -> Line {
@@ -46,6 +44,13 @@ struct RegionColumns {
       spans += cell(region).merged.filling(textWidth)
     }
     return Line(spans)
+  }
+}
+
+extension [String] {
+  /// Returns the first text that takes at most `width` columns, or else the last.
+  func first(fitting width: Int) -> String {
+    first { terminalSafe($0).columns <= width } ?? last ?? ""
   }
 }
 

@@ -109,7 +109,9 @@ final class Narrator {
     switch event {
     case .requestEnded(let request):
       if isClientOfSteps[request.load] { reportEndedRequests() }
-    case .roleChanged(let member, let change): report(change, of: member)
+    case .roleChanged(let member, let change):
+      report(change, of: member)
+      commentary.consume(event)
     case .system(.replicated(let sample, _)):
       if namedKeys.contains(sample.key) { reportCopy(sample) }
     case .system(.staleRead(let key, let staleness, _, let region)):

@@ -10,8 +10,28 @@ struct Scene {
       case preCandidate = "pre-candidate"
     }
 
+    /// The election timer of a follower or a candidate.
+    struct Timer {
+      /// The time after which the member campaigns, unless a message resets the timer.
+      let remaining: SimDuration
+      /// The randomized timeout from which it runs down.
+      let timeout: SimDuration
+    }
+
+    /// The member's part in an election.
+    enum Ballot {
+      case counting(granted: Int, quorum: Int)
+      /// It knows no leader, and has voted for the member with this short name.
+      case cast(candidate: String)
+    }
+
+    /// The end of its name, which distinguishes it from the cluster's others in its region.
+    let shortName: String
     let role: Role
     let term: UInt64
+    /// The timer is nil for a member that cannot campaign, and the ballot if it has no such part.
+    let timer: Timer?
+    let ballot: Ballot?
     /// The index of the last entry of its log, and of the last that it knows to be committed.
     let lastIndex: Int64
     let commitIndex: Int64
@@ -59,6 +79,8 @@ struct Scene {
   var hiddenClusterCount: Int = 0
   var objectNames: [String] = []
   var serviceNames: [String] = []
+  /// Whether any cluster exports each of the services.
+  var isExported: [Bool] = []
   var messages: [Message] = []
   /// The word for the requests of the charts, and the state of each column's clients.
   var requestNoun: String = ""

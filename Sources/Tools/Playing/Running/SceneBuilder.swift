@@ -40,6 +40,7 @@ final class SceneBuilder {
     addPlaces(to: &scene)
     scene.objectNames = objects.map(\.text)
     scene.serviceNames = services.map { run.plan.services[$0].name }
+    scene.isExported = services.map(isExported)
     scene.messages = run.traced.messagesInFlight.map(message)
     scene.requestNoun = run.clients.noun
     scene.clients = Array(repeating: nil, count: columnCount)
@@ -98,9 +99,40 @@ final class SceneBuilder {
   private func state(of member: MemberIndex) -> Scene.Member {
     let (node, isUp) = (engine.members[member].node, engine.members[member].isUp)
     let last = isUp ? node.lastIndex : node.lastDurable.index
+    let campaigns = isUp && !node.isLeader && !node.isLearner
     return Scene.Member(
-      role: role(of: member), term: node.term.rawValue, lastIndex: Int64(last.rawValue),
-      commitIndex: Int64(min(node.commit, last).rawValue))
+      shortName: shortName(of: member), role: role(of: member), term: node.term.rawValue,
+      timer: campaigns ? timer(of: member) : nil, ballot: campaigns ? ballot(of: member) : nil,
+      lastIndex: Int64(last.rawValue), commitIndex: Int64(min(node.commit, last).rawValue))
+  }
+
+  /// Returns "b" for the members "london-b" and "us-east-1b".
+  private func shortName(of member: MemberIndex) -> String {
+    let ending = engine.runtimes[member].name.split(separator: "-").last ?? ""
+    let letters = ending.drop(while: \.isNumber)
+    return String(letters.isEmpty ? ending : letters)
+  }
+
+  private func timer(of member: MemberIndex) -> Scene.Member.Timer {
+    let node = engine.members[member].node
+    let tick = run.plan.groups[engine.cluster(of: member)].heartbeat
+    let ticksLeft = max(0, node.electionTimeout - node.electionElapsed)
+    return Scene.Member.Timer(
+      remaining: tick * Int64(ticksLeft), timeout: tick * Int64(node.electionTimeout))
+  }
+
+  /// A vote for a member in another region is named by the number of that region's column.
+  private func ballot(of member: MemberIndex) -> Scene.Member.Ballot? {
+    let node = engine.members[member].node
+    guard node.role == .follower else {
+      let quorum = node.configuration.voters.all.members.count / 2 + 1
+      return .counting(granted: node.grantedVoteCount, quorum: quorum)
+    }
+    guard node.lead == .none, node.vote != .none, node.vote != node.id else { return nil }
+    let candidate = engine.groups[engine.cluster(of: member)].member(of: node.vote)
+    let region = engine.region(of: candidate)
+    let isLocal = region == engine.region(of: member)
+    return .cast(candidate: isLocal ? shortName(of: candidate) : "\(run.columns[region] + 1)")
   }
 
   private func role(of member: MemberIndex) -> Scene.Member.Role {
@@ -134,6 +166,10 @@ final class SceneBuilder {
   private func owner(of object: NamedObject) -> ClusterID? {
     guard let federation = run.plan.federation, federation.conflicts == nil else { return nil }
     return engine.keys.namedKey(object).flatMap { engine.keys.catalogue.owner(of: $0) }
+  }
+
+  private func isExported(_ service: Int) -> Bool {
+    context.federation?.exporters(of: ServiceID(service), engine).isEmpty == false
   }
 
   private func listing(of service: Int, in cluster: ClusterID) -> ObjectHistory.Period? {
