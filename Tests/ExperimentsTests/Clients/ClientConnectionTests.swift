@@ -45,6 +45,18 @@ final class ClientConnectionTests: XCTestCase {
     }
   }
 
+  func testAClientCannotLeaveAPausedMemberBeforeItsFirstPing() throws {
+    // gRPC pings after 10 s at the earliest, and then waits for the other half of `keepAlive`.
+    for (keepAlive, seconds) in [(2, 11), (12, 16), (20, 20)] {
+      let client = "members: roundRobin, keepAlive: \(keepAlive)s, timeout: 1s"
+      let outcome = try ClientScenario(
+        seconds: 26, loads: ["\(client), during: [0s, 24s], \(Self.puts)"],
+        faults: ["at: 2s, for: 23s, kind: pause, target: dc-b"]
+      ).run()
+      XCTAssertEqual(outcome.sum(.operationsFailed), Int64(seconds * 2), accuracy: 2, client)
+    }
+  }
+
   func testAWriteWithoutALeaderIsRepeatedUntilItsDeadlineAndAppliedOnce() throws {
     for (timeout, applied) in [("30s", 12), ("8s", 0), ("1s", 0)] {
       let outcome = try ClientScenario(

@@ -23,7 +23,9 @@ extension ClientContext {
   /// Limits the wait on a connection that is silent from now on.
   public mutating func startPingTimeout(of id: SubchannelID) {
     recordResumption(of: id)
-    guard let time = clients[id].keepAlive.awaitPing(at: engine.now) else { return }
+    let acknowledges = engine.runtimes[id.member].isPaused && !isBlocked(id)
+    guard let time = clients[id].keepAlive.awaitPing(at: engine.now, acknowledges: acknowledges)
+    else { return }
     schedule(.keepAliveTimeout(id), of: id, at: time)
   }
 

@@ -6,6 +6,8 @@ public struct KeepAlive: Sendable {
   /// data. gRPC makes the ping timeout, 10 s in an API server, the socket's TCP_USER_TIMEOUT
   /// (grpc-go, internal/transport/http2_client.go).
   private static let acknowledgmentTimeout: SimDuration = .seconds(10)
+  /// gRPC raises a shorter ping interval to this one (grpc-go, dialoptions.go).
+  private static let shortestPingInterval: SimDuration = .seconds(10)
   /// A longer `limit` stands for TCP's own timeout in a client that sends no pings.
   private static let longestWithPings: SimDuration = .seconds(60)
 
@@ -28,9 +30,13 @@ public struct KeepAlive: Sendable {
 
   /// Limits the wait on a connection that is silent from `now` on. The time counts from the last
   /// response, which on an idle connection was that to a ping. Returns the new closing time; nil
-  /// if that has not changed.
-  mutating func awaitPing(at now: SimTime) -> SimTime? {
+  /// if that has not changed. If the member's host still `acknowledges` data, the socket does not
+  /// time out, so the client cannot close the connection before it has sent a ping.
+  mutating func awaitPing(at now: SimTime, acknowledges: Bool = false) -> SimTime? {
     guard var timeout = limit else { return nil }
+    if acknowledges, let interval = pingInterval, interval < Self.shortestPingInterval {
+      timeout = timeout - interval + Self.shortestPingInterval
+    }
     if let last = lastReceived, let interval = pingInterval {
       timeout = timeout - SimDuration(nanoseconds: (now - last).nanoseconds % interval.nanoseconds)
     }
