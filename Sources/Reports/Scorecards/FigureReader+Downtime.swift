@@ -22,7 +22,18 @@ extension FigureReader {
     }
     guard var worst = kinds.reduce(nil, ScoreFigure.worse) else { return nil }
     worst.affectsAllRequests = kinds.count > 1 && kinds.allSatisfy(worst.isMatched)
+    worst.timeInBackoff = timeInBackoff(of: worst)
     return worst
+  }
+
+  /// Returns for how long the clients of `downtime` have waited for TCP in its worst run.
+  private func timeInBackoff(of downtime: ScoreFigure) -> Int64 {
+    let records = outcome.runs[downtime.worstRun].wholeRunRecords(.downtimeStage)
+    return [DowntimeStage.reconnecting, .clientRetransmission].reduce(0) { total, stage in
+      let filter = downtime.place.with(kind: stage.rawValue)
+      return total
+        &+ (records.filter { $0.labels.matches(filter) }.compactMap(\.value.scalar).max() ?? 0)
+    }
   }
 
   /// Adds the downtime of each region, if there are several.

@@ -39,6 +39,8 @@ package struct ScoreFigure: Equatable, Sendable {
   package internal(set) var hasRandomLeader: Bool = false
   /// The part of `value` that does no harm, because the cluster that waited was down.
   package internal(set) var excused: Int64 = 0
+  /// The part of a downtime in which a cut is over, but TCP has not retransmitted yet.
+  var timeInBackoff: Int64 = 0
   /// The index of a run that ended during the outage; nil if the outage ended in all runs.
   package var unrecoveredRun: Int?
 

@@ -87,7 +87,8 @@ extension ScoreRow {
     let followsElection = !isNormal && low.hasRandomLeader && high.hasRandomLeader
     let factor: Int64 = followsElection || self == .requestsFailedInFault ? 2 : 1
     let luck = min(low.value ?? 0, Self.longestChance) * factor
-    return min(max(luck, leastChance), Self.longestChance) / seeds
+    // A cut that ends just after a retransmission costs the whole wait for the next one.
+    return (min(max(luck, leastChance), Self.longestChance) &+ high.timeInBackoff) / seeds
   }
 
   /// What luck can add to a figure of zero. A gap just under a second is no downtime, and a few
