@@ -4,8 +4,12 @@ extension SeedResult {
   /// The metrics of which `Metric.regionDowntime` is the worst. With Kubernetes, the API servers'
   /// requests to etcd never count, and those of kubectl only if there are no end users.
   package var sourcesOfRegionDowntime: [Metric] {
-    guard !records(of: .nodesTotal).isEmpty else { return [requestDowntime, .callDowntime] }
-    return records(of: .callDowntime).isEmpty ? [.apiDowntime] : [.callDowntime]
+    let hasCalls = !records(of: .callDowntime).isEmpty
+    guard records(of: .nodesTotal).isEmpty else { return [hasCalls ? .callDowntime : .apiDowntime] }
+    // `Metric.unserved` counts calls too, but by their ends, so their retries would prolong it.
+    let requests: [Metric] = [.kindDowntime, .writeLatency, .readLatency]
+    let hasOnlyCalls = hasCalls && requests.allSatisfy { records(of: $0).isEmpty }
+    return hasOnlyCalls ? [.callDowntime] : [requestDowntime, .callDowntime]
   }
 
   /// Returns the downtime of each group of clients, or the part of it that lies in `window`.

@@ -38,7 +38,9 @@ final class FirstScreenTests: XCTestCase {
   private struct Met {
     /// Before the fault, in seconds.
     var median: Double
-    var failedShare: Double
+    /// A request that is in flight at the end has failed if it has waited for a second, or for
+    /// three times the usual latency, which stays below 1.6 s here.
+    var failedShare: ClosedRange<Double>
     /// Seconds in stretches of a second or more without any success; what lies near a second may
     /// count or not.
     var least: Double
@@ -60,23 +62,29 @@ final class FirstScreenTests: XCTestCase {
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-      let (result, probe) = try run(experiment.plan, seed: UInt64(number))
+      let (result, probe, inFlight) = try run(experiment.plan, seed: UInt64(number))
       let outcome = experiment.plan.outcome(of: [result])
       let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions(display: DisplayOptions(width: 120)))
-      try check(
-        outcome, screen, Self.met(probe, fault: Double(start)), "\(fault)\n\(topology)\n\(screen)")
+      let met = Self.met(probe, inFlight, fault: Double(start))
+      try check(outcome, screen, met, "\(fault)\n\(topology)\n\(screen)")
     }
   }
 
-  /// The result of a run, and the list of all its requests.
-  private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe) {
+  private typealias InFlight = (load: Int, due: SimTime)
+
+  /// The result of a run, and the lists of the requests that have ended and that have not.
+  private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe, [InFlight]) {
     var world = try Simulation(plan: plan, seed: seed)
     world.observers.probe = Probe(loadCount: plan.loads.count)
     world.start()
     world.run()
     let probe = try XCTUnwrap(world.observers.probe)
-    return (world.result(isComplete: true), probe)
+    var inFlight: [InFlight] = []
+    world.system.context.operations.forEachInFlight {
+      inFlight.append(($0.load.number, $0.intended))
+    }
+    return (world.result(isComplete: true), probe, inFlight)
   }
 
   /// An outage says nothing of what a normal day costs, and users outlive their region.
@@ -114,16 +122,19 @@ final class FirstScreenTests: XCTestCase {
       XCTAssertTrue(
         (met.least * 0.97 - 0.1...met.most * 1.03 + 0.1).contains(try value(.apiDowntime) / 1e9),
         "\(region) went without service for \(met.least) to \(met.most) s\n\(story)")
-      XCTAssertEqual(try value(.requestsFailed) / 1e6, met.failedShare, accuracy: 0.01, story)
+      let failed = try value(.requestsFailed) / 1e6
+      XCTAssertEqual(
+        failed, min(max(failed, met.failedShare.lowerBound), met.failedShare.upperBound),
+        accuracy: 0.01, story)
     }
     let isFelt = met.contains { $0.least > 0 }
     let says = screen.replacing("\n", with: " ").contains("No write succeeds for")
-    if isFelt || met.allSatisfy({ $0.most == 0 && $0.failedShare == 0 }) {
+    if isFelt || met.allSatisfy({ $0.most == 0 && $0.failedShare == 0...0 }) {
       XCTAssertEqual(says, isFelt, story)
     }
   }
 
-  private static func met(_ probe: Probe, fault: Double) -> [Met] {
+  private static func met(_ probe: Probe, _ inFlight: [InFlight], fault: Double) -> [Met] {
     func seconds(_ time: SimTime) -> Double { Double(time.nanoseconds) / 1e9 }
     return regions.indices.map { region in
       let all = probe.finished.filter { $0.load == region && seconds($0.intended) >= start }
@@ -132,9 +143,14 @@ final class FirstScreenTests: XCTestCase {
         .map { Double($0.latency.nanoseconds) / 1e9 }.sorted()
       let ends = [start] + answered.map { seconds($0.ended) }.sorted() + [end]
       let gaps = zip(ends.dropFirst(), ends).map { $0 - $1 }
+      let waits = inFlight.filter { $0.load == region }.map { end - seconds($0.due) }
+      func failedShare(after limit: Double) -> Double {
+        let failed = all.count - answered.count + waits.count { $0 > limit }
+        return Double(failed) / Double(all.count + waits.count)
+      }
       return Met(
         median: quick[quick.count / 2],
-        failedShare: Double(all.count - answered.count) / Double(all.count),
+        failedShare: failedShare(after: 1.6)...failedShare(after: 1),
         least: gaps.filter { $0 > 1.15 }.reduce(0, +), most: gaps.filter { $0 > 0.9 }.reduce(0, +))
     }
   }

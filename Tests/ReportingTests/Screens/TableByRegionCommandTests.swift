@@ -56,6 +56,14 @@ final class TableByRegionCommandTests: XCTestCase {
     }
   }
 
+  func testTheTableAndTheVerdictAgreeOnTheDowntimeOfCallsThatAreRetried() throws {
+    try LongRun.require()
+    let mesh = try Repository.text(of: "scenarios/meshes/linkerd.json")
+    let screen = try run("run", ["--set", "load.retries=2"], on: mesh).output
+    let cell = try XCTUnwrap(screen.firstMatch(of: /us-east-2 \d+ ms \d+ ms (\d+ s)/), screen)
+    XCTAssertTrue(screen.contains("Users are down for \(cell.1)"), screen)
+  }
+
   func testTheBlockOfAFaultHasEveryRegionThatIsDown() throws {
     // The loss of the leader stops all regions, and then slows down only the clients in fra.
     let text = Self.sites.replacing("leader: ams", with: "leader: fra")

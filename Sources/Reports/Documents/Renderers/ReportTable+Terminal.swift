@@ -88,6 +88,11 @@ extension ReportTable {
   private static func wrapped(_ text: String, to width: Int) -> [String] {
     guard text.columns > width else { return [text] }
     let indent = String(text.prefix { $0 == " " })
+    // Unless that splits a word, it breaks as a paragraph does, which keeps units with numbers.
+    let paragraph = text.wrapped(to: width - indent.count)
+    if paragraph.count <= maxLinesPerCell, indent + paragraph.joined(separator: " ") == text {
+      return paragraph.map { indent + $0 }
+    }
     var (lines, word) = ([indent], "")
     let wordsFit = text.split(separator: " ").map(String.init).width + indent.count <= width
     for character in text.dropFirst(indent.count) + " " {

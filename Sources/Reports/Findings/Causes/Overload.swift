@@ -33,8 +33,10 @@ package struct Overload {
       .sorted { $0.offered < $1.offered }
     guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
     else { return nil }
-    // Copies that pile up behind a stalled connection or one slow fsync show no lack of capacity.
-    if !ofRequests, median.achieved == 0 { return nil }
+    // Copies that pile up behind a stalled connection or one slow fsync show no lack of capacity,
+    // but a rate limit can be used up by the first steps of all changes.
+    let rateLimits: [LagCause] = [.hubWriteLimit, .callLimit, .copyWriteLimit]
+    if !ofRequests, median.achieved == 0, !rateLimits.map(\.rawValue).contains(kind) { return nil }
     if [LagCause.batchLimit, .copyWorkers].map(\.rawValue).contains(kind),
       median.length / 2 < outcome.histogram(.walFsync).max
     {

@@ -121,7 +121,7 @@ struct StageCauses {
       return outcome.configuration.has(.stepTime)
         ? RootCause(.stage(stage), .blockedBackend, key: .stepTime)
         : RootCause(.stage(stage), key: .diskThroughput)
-    case .rejected: return RootCause(error: facts.mainError ?? "various")
+    case .rejected: return facts.mainError.map(RootCause.init(error:)) ?? .unexplained
     case .handover: return RootCause(.stage(stage))
     // Results before 0.8 have this stage also between two timeouts.
     case .clientPause where facts.hasFaults || facts.mainError != "context deadline exceeded":

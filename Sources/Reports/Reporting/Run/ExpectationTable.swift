@@ -242,19 +242,15 @@ extension ExpectRule {
       : filter.pairs.map {
         [.region, .kind].contains($0.name) ? $0.value : "\($0.name.rawValue) \($0.value)"
       }
-    if let window {
-      parts.append(
-        inWords
-          ? PlainNumber.range(window.from, window.to) : Self.windowText(window.from, window.to))
-    }
+    if let window { parts.append(Self.text(of: window, inWords: inWords)) }
     if let versus { parts.append("versus \(versus)") }
-    if let against { parts.append(secondOperandText(of: against)) }
+    if let against { parts.append(secondOperandText(of: against, inWords: inWords)) }
     if hold != .everySeed { parts.append(hold.text) }
     return parts.joined(separator: ", ")
   }
 
   /// Returns how the second operand differs from the first: "divided by region=eu-west".
-  private func secondOperandText(of other: Operand) -> String {
+  private func secondOperandText(of other: Operand, inWords: Bool) -> String {
     var parts: [String] = []
     if subject != .metric(other.metric, other.statistic) {
       parts.append("\(other.metric.rawValue) \(other.statistic.rawValue)")
@@ -263,13 +259,14 @@ extension ExpectRule {
       parts += other.filter.pairs.isEmpty ? ["all"] : other.filter.assignments
     }
     if other.window != window {
-      parts.append(other.window.map { Self.windowText($0.from, $0.to) } ?? "the whole run")
+      parts.append(other.window.map { Self.text(of: $0, inWords: inWords) } ?? "the whole run")
     }
     return (other.relation == .ratio ? "divided by " : "minus ") + parts.joined(separator: ", ")
   }
 
-  private static func windowText(_ from: Int64, _ to: Int64) -> String {
-    "\(Quantity.duration.text(from)) to \(Quantity.duration.text(to))"
+  private static func text(of window: Window, inWords: Bool) -> String {
+    guard !inWords else { return PlainNumber.range(window.from, window.to) }
+    return "\(Quantity.duration.text(window.from)) to \(Quantity.duration.text(window.to))"
   }
 }
 

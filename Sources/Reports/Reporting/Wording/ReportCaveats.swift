@@ -49,8 +49,8 @@ struct ReportCaveats {
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
   static func capacityWarning(of outcome: Outcome, variesLoad: Bool = false) -> String? {
     guard outcome.dependsOnAssumedCPUTimes(variesLoad: variesLoad) else { return nil }
-    return "Warning: the capacity depends on assumed CPU times (`groups.processing`). The presets "
-      + "cloud and etcd-3.5-small have measured ones."
+    return "Warning: etcd's capacity depends on assumed CPU times (`groups.processing`). The "
+      + "presets cloud and etcd-3.5-small have measured ones."
   }
 
   /// Returns the first warning in `texts`, which has an entry for each scenario. It names the

@@ -1,5 +1,6 @@
 import FedsimControlPlane
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 // The words with which a report names the clusters of a plan, their faults and operators' steps.
@@ -65,8 +66,8 @@ extension Plan {
         of: .memberLoss(
           from: [.region(from)], to: [.region(to)], partsPerMillion: loss, bothWays: bothWays))
     case .memberLoss(let from, let to, let loss, _):
-      let percent = "\(loss / 10_000)" + (loss % 10_000 == 0 ? "" : ".\(loss % 10_000 / 1_000)")
-      return "\(percent)% of the packets between \(names(of: from)) and \(names(of: to)) are lost"
+      let share = UnitTable.percentage.text(loss)
+      return "\(share) of the packets between \(names(of: from)) and \(names(of: to)) are lost"
     case .transferLeader(let group, let member):
       return "leadership moves to \(label(of: groups[group].members[member]))"
     case .endpoints(let service, let group, let ready):

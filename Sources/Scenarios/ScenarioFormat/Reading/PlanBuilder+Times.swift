@@ -33,11 +33,12 @@ extension PlanBuilder {
     else { return }
     let end = start.addingReportingOverflow(lasts.nanoseconds)
     guard end.overflow || end.partialValue >= duration else { return }
+    // Both times are in seconds, so that they can be compared.
+    let times = [duration, end.partialValue].map { SimDuration(nanoseconds: $0).compactText }
     findings.addOnce(
       .outsideDuration, "the fault outlasts the run, so the recovery is not simulated",
       at: fault.endSpan,
-      label: "the run ends at \(durationText(duration))"
-        + (end.overflow ? "" : ", the fault at \(durationText(end.partialValue))"),
+      label: "the run ends at \(times[0])" + (end.overflow ? "" : ", the fault at \(times[1])"),
       help: "increase \"duration\" to see the recovery")
   }
 

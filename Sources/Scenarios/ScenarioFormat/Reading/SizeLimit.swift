@@ -44,7 +44,8 @@ package enum SizeLimit: CaseIterable {
         100_000_000, "keys in Zipf distributions",
         "keys x regions, over all loads that choose keys by Zipf's law"
       )
-    case .namedObjects: (16, "named objects", "the different objects that steps put")
+    case .namedObjects:
+      (16, "named objects", "the different objects that steps put, or the services that they name")
     case .serviceImports: (200_000, "service imports", "services x clusters")
     case .nodes:
       (20_000, "Kubernetes nodes", "workers and those that autoscalers can add, over all clusters")
