@@ -3,6 +3,7 @@
 # To find the limit: fedsim sweep builtin:4-too-far --vary rtt=100ms..3s
 question: What happens if a round trip takes longer than the election timeout?
 duration: 1m
+warmup: 0s  # Measuring would otherwise wait for the first leader.
 regions: [ship, rig, shore]
 links:  # Congested satellite links
   - { between: [ship, shore], rtt: 2500ms }

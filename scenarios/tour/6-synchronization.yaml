@@ -1,7 +1,7 @@
 # A federation copies objects between the local clusters. A write still commits locally, and reaches
 # the others half a round trip later. The price is that a cluster can answer with an old value.
 # To follow a copy: fedsim trace builtin:6-synchronization --object flags
-question: When do the other clusters see a change that London makes while it is cut off?
+question: What does Seattle read after London, which is cut off, has changed an object?
 duration: 1m
 regions: [london, boston, seattle]
 links:

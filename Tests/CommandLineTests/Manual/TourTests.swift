@@ -40,6 +40,27 @@ final class TourTests: XCTestCase {
     }
   }
 
+  /// The first picture and the first sentence of the verdict answer the file's question.
+  func testEachFileAnswersItsQuestion() throws {
+    let answers: [(picture: String, sentence: String)] = [
+      ("Write latency", #"The median write takes \d\.\d ms"#),
+      ("Write latency", #"The average write from seattle takes 2\d\d ms"#),
+      ("Successful writes", "No write succeeds .* in london.*; clients in boston and seattle are"),
+      ("Successful writes", "No write succeeds .* because of elections that never succeed"),
+      ("Successful writes london", "No request fails, although london is cut off for 15 s"),
+      ("stale", "The get from seattle at 25 s returns blue, although green was put"),
+      ("gone", "The resolve from london at 25 s returns boston, although"),
+      ("red, stale", "The put from london at 20 s succeeds, but red loses to green"),
+    ]
+    XCTAssertEqual(answers.count, paths.count)
+    for (path, answer) in zip(paths, answers) {
+      let screen = try Programs.release().run("fedsim run builtin:\(name(of: path)) --width 80")
+      let parts = screen.output.split(separator: "\n\n").map { $0.replacing(/\s+/, with: " ") }
+      XCTAssertTrue(parts[1].contains(answer.picture), screen.output)
+      XCTAssertNotNil(try parts.last?.prefixMatch(of: Regex(answer.sentence)), screen.output)
+    }
+  }
+
   func testNewWritesTheNotationThatTheFileNameOrAnOptionAsksFor() throws {
     let template = try XCTUnwrap(Templates.named("2-three-regions"))
     func digest(_ text: String, _ name: String) -> String? {

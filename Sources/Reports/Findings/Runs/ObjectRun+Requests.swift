@@ -10,8 +10,8 @@ extension ObjectRun {
   package typealias MissedExport = (cluster: String, isMissing: Bool, since: Int64?)
 
   /// The first read with an unexpected result, and then a request without an answer (the last that
-  /// commits, or else the first), one that fails after a cut, the first stale read and the first
-  /// write that has lost a conflict. Each further cause of a stale lookup follows.
+  /// commits, or else the first), one that fails after a cut, the first write that has lost a
+  /// conflict and the first stale read. Each further cause of a stale lookup follows.
   package var notableRequests: [(object: String, request: Request)] {
     let unexpected = expectations.filter { $0.failedSeeds.contains(run.seed) }
       .compactMap(\.rule.answer?.step)
@@ -19,7 +19,7 @@ extension ObjectRun {
     let kinds: [(Request) -> Bool] = [
       { unexpected.contains($0.step) }, { $0.step == late.last?.request.step },
       { $0.sent != nil && !$0.isAnswered }, { $0.awaitsRetransmission == true && !$0.isAnswered },
-      { $0.condition == .stale }, { $0.lostTo != nil },
+      { $0.lostTo != nil }, { $0.condition == .stale },
     ]
     let all = requests
     var chosen: [(object: String, request: Request)] = []

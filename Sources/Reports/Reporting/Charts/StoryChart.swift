@@ -16,7 +16,7 @@ package struct StoryChart {
 
   var topic: StoryPanel.Topic { panels[0].topic }
 
-  /// Fails if nothing was harmed, or if all designs fare alike.
+  /// Fails if nothing was harmed or put at risk by a partition, or if all designs fare alike.
   package init?(_ summary: ReportSummary) {
     let causes = summary.headline.causes
     outcomes = causes.map(\.outcome)
@@ -33,6 +33,11 @@ package struct StoryChart {
         continue
       }
       panels.append(panel)
+    }
+    if summary.headline.survivesPartition, let row = summary.table.leadingLatency,
+      let panel = StoryPanel(unharmed: row, causes[0], runs[0])
+    {
+      panels = [panel]
     }
     if panels.isEmpty { return nil }
   }

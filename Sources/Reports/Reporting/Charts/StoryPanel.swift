@@ -86,6 +86,26 @@ struct StoryPanel {
     guard !curves.isEmpty, measured.count == 1 || curvesDiffer else { return nil }
   }
 
+  /// Creates the panel of a design in which no request fails, for the requests whose latency is in
+  /// `row`. Fails if there is nothing to draw.
+  init?(unharmed row: ScoreRow, _ design: MeasuredCauses, _ run: SeedResult) {
+    (topic, self.row, designs, runs) = (.requests, row, [design], [run])
+    guard let metric = design.card[row]?.metric, [.writeLatency, .readLatency].contains(metric)
+    else { return nil }
+    title = "Successful \(metric == .writeLatency ? "writes" : "reads")"
+    let latencies = StoryChart.latencies(of: metric, .p50, in: run)
+    let byRegion = design.outcome.regions.flatMap { region in
+      latencies.filter { $0.labels[.region] == region }
+    }
+    let pooled = [run.chartedSeries(of: metric, .p50, .none)].compactMap(\.self)
+    curves = ((2...3).contains(byRegion.count) ? byRegion : pooled).map { latency in
+      var share = latency
+      share.values = latency.values.map { $0.map { _ in 1_000_000 } }
+      return curve(share, of: 0)
+    }
+    guard !curves.isEmpty else { return nil }
+  }
+
   /// Returns the curves of the `measured` designs in up to two regions that are down in only some
   /// of them. Their worst regions can look alike although they are not the same. `all` has the
   /// series of each of those designs.

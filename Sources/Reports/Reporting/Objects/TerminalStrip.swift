@@ -44,21 +44,38 @@ struct TerminalStrip {
   }
 
   var spans: [Span] {
-    zip(segments, [nil] + segments.map(\.value)).map { segment, previous in
+    segments.indices.map { index in
+      let segment = segments[index]
       let isHarm = segment.condition != .current && !segment.condition.isExcluded
       let isEmpty = segment.value == nil && !isHarm
-      return Span(text(of: segment, after: previous), isHarm ? .harm : isEmpty ? .faint : .plain)
+      return Span(text(ofSegment: index), isHarm ? .harm : isEmpty ? .faint : .plain)
     }
   }
 
-  /// Returns the characters of `segment`, which begin with its value if that is new.
-  private func text(of segment: Segment, after previous: String?) -> String {
+  private func hasNewValue(_ index: Int) -> Bool {
+    segments[index].value != (index == 0 ? nil : segments[index - 1].value)
+  }
+
+  /// Returns the value of an object's segment if the previous one was too narrow to name it.
+  private func unnamedValue(ofSegment index: Int) -> String? {
+    guard subject == .objects, index > 0, !hasNewValue(index), hasNewValue(index - 1),
+      let name = segments[index].value?.singleWidth, name.count + 1 > segments[index - 1].width
+    else { return nil }
+    return name
+  }
+
+  /// Returns the characters of a segment, which begin with its value if that is new.
+  private func text(ofSegment index: Int) -> String {
+    let segment = segments[index]
     var opening = ""
-    if segment.value != previous, segment.condition != .notRecorded {
+    if hasNewValue(index), segment.condition != .notRecorded {
       opening = segment.value.map { self.opening(with: $0, in: segment.width) } ?? "┤"
     }
     let (room, fill) = (segment.width - opening.count, fill(of: segment))
-    let words = segment.condition == .current ? [] : [segment.words, segment.condition.text]
+    var words = segment.condition == .current ? [] : [segment.words, segment.condition.text]
+    if let name = unnamedValue(ofSegment: index) {
+      words.insert(([name] + words.prefix(1)).joined(separator: ", "), at: 0)
+    }
     // A mark on each side shows where the condition begins and ends.
     let forms = words.flatMap { [" \($0.singleWidth) ", $0.singleWidth] }
     let label = forms.first { $0.count + 2 <= room } ?? ""

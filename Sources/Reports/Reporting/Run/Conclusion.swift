@@ -46,9 +46,11 @@ struct VerdictLine {
     func clause(_ statement: String, _ reason: String?) -> String {
       opening + statement + (reason.map { claim.link + $0 } ?? "")
     }
+    let detailed = claim.reason?.detailed(after: after)
+    let elsewhere = claim.elsewhere.map { "; \($0)" } ?? ""
     clauses = [
-      clause(claim.clause, nil), clause(claim.clause, claim.reason?.brief),
-      clause(claim.detailedClause ?? claim.clause, claim.reason?.detailed(after: after)),
+      clause(claim.clause, nil) + elsewhere, clause(claim.clause, claim.reason?.brief),
+      clause(claim.detailedClause ?? claim.clause, detailed) + elsewhere,
     ]
   }
 

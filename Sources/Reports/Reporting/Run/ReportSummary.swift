@@ -67,7 +67,8 @@ package struct ReportSummary {
         causes: further.filter { $0 != headline.findings[0].brief }, context: headline.context)
     }
     let harms = headline.findings.filter { $0.row != nil || $0.isBeyondRows }
-    let calm = headline.unharmed
+    let isAlone = harms.isEmpty && (further.isEmpty || table.isDisturbed)
+    let calm = isAlone ? headline.unharmedAlone : headline.unharmed
     let more =
       all.count > 1 ? calm : harms.isEmpty && table.isDisturbed ? calm + further : further + calm
     let observations = headline.observations.map { clause in

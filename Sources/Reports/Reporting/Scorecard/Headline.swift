@@ -163,6 +163,33 @@ struct Headline {
   /// The clauses that say that no request failed; empty if any did, or if none was made.
   var unharmed: [String] { objects.calm + (objects.harms.isEmpty ? unharmedLoads : []) }
 
+  /// Whether the only design has requests and a partition, and nothing is harmed.
+  var survivesPartition: Bool {
+    hasOnlyGoodRequests && outcomes[0].isDisturbed
+      && outcomes[0].faults.contains { $0.kind == .partition }
+  }
+
+  private var hasOnlyGoodRequests: Bool {
+    guard case .requests(hasLostClusters: false)? = table.unharmedWork(of: outcomes) else {
+      return false
+    }
+    return outcomes.count == 1 && table.harms.isEmpty && objects.runs.isEmpty
+  }
+
+  /// The clauses of `unharmed` for a verdict that has nothing else to say. They add the partition
+  /// that the requests survive, or without any fault their latency.
+  var unharmedAlone: [String] {
+    guard hasOnlyGoodRequests, let calm = unharmed.first else { return unharmed }
+    if survivesPartition, let faults = DisruptionDescription(outcome: outcomes[0]).clause {
+      return ["\(calm), although \(faults)"]
+    }
+    guard !outcomes[0].isDisturbed, let row = table.leadingLatency,
+      table.cards[0][row]?.value ?? 0 > 0
+    else { return unharmed }
+    let statement = Statement(causes: causes[0], provider: table.provider)
+    return ["\(statement.clause(for: DesignFindings(causes[0]).stated(row))), and \(calm)"]
+  }
+
   private var unharmedLoads: [String] {
     let scope = table.cards.count > 1 ? " in any of the designs" : ""
     switch table.unharmedWork(of: outcomes) {

@@ -16,6 +16,8 @@ struct Statement {
     var link: String = ", "
     /// The clause with the two figures behind its ratio; nil if it has no ratio.
     var detailedClause: String?
+    /// A clause on the other regions, which follows the reason; nil if there is none.
+    var elsewhere: String?
     /// The period of its figure.
     var period: FaultPeriod?
     /// Whether the clause names its design, which a comparison otherwise puts before it.
@@ -52,6 +54,7 @@ struct Statement {
     case .onlyCause: (claim.clause, claim.link) = ("in \(region), it is", " ")
     }
     if finding.row == .regionsDown { claim.clause += extentOfDowntime }
+    if design == nil { claim.elsewhere = downtimeElsewhere(than: finding) }
     claim.namesDesign = subject(of: finding) != nil
     return claim
   }
@@ -105,6 +108,26 @@ struct Statement {
     let factor = "\(PlainNumber.number(Int64(high / low * 1_000), per: 1_000)) times as long"
     claim.detailedClause = clause(factor, contrast: " (\(own) against \(other))")
     claim.clause = clause(factor, contrast: "")
+  }
+
+  /// Returns a clause on the other regions' clients if `finding` is the downtime of one region of
+  /// the only etcd cluster, and theirs is less than half as long; nil otherwise.
+  private func downtimeElsewhere(than finding: RowFinding) -> String? {
+    guard finding.row == .apiDowntime, finding.figure.metric == .kindDowntime,
+      outcome.clusters.count == 1, card.periods.count == 1, card[.callDowntime] == nil,
+      let region = finding.figure.region, let own = finding.figure.value
+    else { return nil }
+    let others = card.figuresByPlace(of: .apiDowntime).filter { $0.region != region }
+    // Clients that are lost with their region have no downtime either.
+    let lost = outcome.faults.map(\.lostRegion)
+    guard let longest = others.compactMap(\.value).max(), longest * 2 < own,
+      !others.contains(where: { $0.isUnrecovered || lost.contains($0.region) })
+    else { return nil }
+    let names = others.compactMap(\.region).map(shortName)
+    let place = names.count > 2 ? "the other regions" : names.listed
+    return longest == 0
+      ? "clients in \(place) have no downtime"
+      : "clients in \(place) are down for at most \(finding.row.text(of: longest))"
   }
 
   /// The longest downtime and the regions that have any, as in " (up to 20 s in a and b)".

@@ -247,7 +247,8 @@ struct ScreenLayout {
       .group([.lines(chart)] + ReportBlock.paragraphs(events) + laterWaits),
       .group(chart.isEmpty ? discovery : []),
     ]
-    return screen.story?.topic.isOutage == false ? harm + usual : usual + harm
+    let leadsWithStory = screen.story?.topic.isOutage == false || summary.headline.survivesPartition
+    return leadsWithStory ? harm + usual : usual + harm
   }
 
   /// Returns the table by region with its list, and the table of expectations.
