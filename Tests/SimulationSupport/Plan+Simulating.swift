@@ -8,7 +8,7 @@ import XCTest
 
 extension Plan {
   /// Simulates the plan once. If `FEDSIM_PROGRAMS` names a release build, that program does the
-  /// work, about 15 times as fast. The plan must be as `ScenarioReader` returned it.
+  /// work, which is much faster. The plan must be as `ScenarioReader` returned it.
   ///
   /// Only the low 53 bits of `seed` are used, because the command line accepts no more.
   public func simulated(seed: UInt64 = 1) throws -> Outcome {

@@ -105,7 +105,7 @@ public struct SimulationConfiguration: Sendable {
   public init() {}
 
   /// The number of trials that `simulate` runs by default: 4,000 in a release build, and 300 in a
-  /// debug build, which is about 15 times slower.
+  /// debug build, which is much slower.
   public static var defaultRuns: Int {
     #if DEBUG
       300

@@ -7,7 +7,7 @@ import XCTest
 @testable import fedsim_evidence
 
 /// Runs the commands that the manual and the help pages show, as a user would type them. Without a
-/// release build, which simulates about 15 times as fast, it only parses their arguments.
+/// release build, which simulates much faster, it only parses their arguments.
 final class DocumentedCommandTests: XCTestCase {
   /// A shell command, and the output that its page quotes.
   private struct Example {

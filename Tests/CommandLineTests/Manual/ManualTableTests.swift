@@ -19,7 +19,7 @@ final class ManualTableTests: XCTestCase {
       "Sources/Documentation/defaults.md", title: "Defaults of real systems",
       [
         pageExample("explain kubernetes.nodeGrace"), distributions, try versions(), balancers,
-        importedFlags, scorecardRows,
+        IstioTables.section, importedFlags, scorecardRows,
       ])
   }
 

@@ -107,7 +107,7 @@ final class StaleDiscoveryTests: XCTestCase {
   func testTheAdviceAndTheManualNameAllSettingsOfIstio() throws {
     try LongRun.require()
     let advice = printed(["run", "-", "--advise"], input: Self.lostRegion)
-    let manual = try Repository.text(of: "Sources/Documentation/discovery.md")
+    let manual = try Repository.text(of: "Sources/Documentation/defaults.md")
     for setting in [
       "maxEjectionPercent", "connectTimeout", "localityLbSetting.failover", "retryOn",
       "retryRemoteLocalities", "perTryTimeout",
