@@ -74,7 +74,7 @@ final class ElectionViewTests: XCTestCase {
   }
 
   func testAVoterThatStillHasItsLeaderIsNamedAsTheReason() throws {
-    let cut = "faults: [{ at: 2s, kind: partition, between: [a, c] }]"
+    let cut = "faults: [{ at: 2s, kind: partition, from: a, to: c }]"
     let player = try Player.paused(
       [cluster(roundTrip: "40ms", "leader: a") + cut], at: .seconds(8))
     let reason = "c-a loses a pre-vote, because voters that still follow the leader ignore"
@@ -118,7 +118,8 @@ final class ElectionViewTests: XCTestCase {
     // The stretched cluster has two followers, and so has each of the three local ones.
     for (columns, rows, timerCount) in [(80, 24, 2 + 3), (140, 45, 2 + 6)] {
       let screen = player.screen(columns: columns, rows: rows)
-      XCTAssertEqual(screen.matches(of: /█░* [\d.]+ m?s/).count, timerCount, screen)
+      let members = screen.split(separator: "\n").filter { !$0.hasPrefix("  writes") }
+      XCTAssertEqual(members.joined().matches(of: /█░* [\d.]+ m?s/).count, timerCount, screen)
       XCTAssertFalse(screen.contains("scroll"), screen)
     }
   }

@@ -64,7 +64,7 @@ public struct Engine {
   var isVerbose: Bool = false
   /// Whether the layers above Raft emit the observations that only a trace needs.
   public var tracesSystem: Bool = false
-  /// Whether the Raft steps of any cluster are emitted (`Group.isTraced`).
+  /// Whether the Raft steps of any cluster may be emitted (`Group.isTraced`).
   var tracesRaft: Bool = false
 }
 

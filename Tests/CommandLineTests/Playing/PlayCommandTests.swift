@@ -20,7 +20,7 @@ final class PlayCommandTests: XCTestCase {
     XCTAssertEqual(stage.complained, "")
     XCTAssertEqual(stage.printed.count { $0 == "\n" }, 24)
     XCTAssertTrue(stage.printed.utf8.allSatisfy { $0 == 0x0A || 0x20..<0x7F ~= $0 })
-    for part in ["stretched   L leader, term 1", "federated", "v1, owner", "not discovered"] {
+    for part in ["stretched   L leader, term 1", "federated", "v1, owner", "not exported"] {
       XCTAssertTrue(stage.printed.contains(part), stage.printed)
     }
   }

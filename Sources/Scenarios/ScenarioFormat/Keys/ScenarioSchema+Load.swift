@@ -175,8 +175,8 @@ extension ScenarioSchema {
         flag: "etcd clientv3.Config DialKeepAliveTime plus DialKeepAliveTimeout",
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
           + "API server uses 40 s. With a value of up to a minute, they also close it 10 s after a "
-          + "request that the host does not acknowledge. gRPC pings only after 10 s, so clients need "
-          + "that long and half of a value below 20 s to leave a paused member."
+          + "request that the host does not acknowledge. gRPC pings only after 10 s, so clients "
+          + "need that long and half of a value below 20 s to leave a paused member."
       )
       .tuned("3s", for: .api),
       Key.nested(

@@ -41,7 +41,7 @@ package final class TracedRun {
 
   /// Stops reporting the Raft activity of `cluster`.
   package func unfollow(_ cluster: ClusterID) {
-    simulation.system.engine.stopEmittingRaftActivity(of: cluster)
+    simulation.system.engine.emitRaftActivity(of: cluster, isOn: false)
   }
 
   /// Simulates up to `limit`, and passes each event to `consume`, which returns whether to go on.

@@ -24,9 +24,8 @@ extension ClientContext {
   public mutating func startPingTimeout(of id: SubchannelID) {
     recordResumption(of: id)
     let acknowledges = engine.runtimes[id.member].isPaused && !isBlocked(id)
-    guard let time = clients[id].keepAlive.awaitPing(at: engine.now, acknowledges: acknowledges)
-    else { return }
-    schedule(.keepAliveTimeout(id), of: id, at: time)
+    let time = clients[id].keepAlive.awaitPing(at: engine.now, acknowledges: acknowledges)
+    if let time { schedule(.keepAliveTimeout(id), of: id, at: time) }
   }
 
   /// Limits the wait for the acknowledgment of a request that could not be sent.

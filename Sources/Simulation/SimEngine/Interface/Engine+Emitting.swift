@@ -95,22 +95,15 @@ extension Engine {
   /// Turns on the observations of applied entries and of the leader that each member knows.
   public mutating func emitDetails() { isVerbose = true }
 
-  /// Turns on the observations of everything that happens to the Raft nodes of `cluster`.
-  public mutating func emitRaftActivity(of cluster: ClusterID) {
-    (tracesRaft, groups[cluster].isTraced) = (true, true)
+  /// Turns the observations of everything that happens to the Raft nodes of `cluster` on or off.
+  public mutating func emitRaftActivity(of cluster: ClusterID, isOn: Bool = true) {
+    (tracesRaft, groups[cluster].isTraced) = (true, isOn)
     for member in groups[cluster].members {
-      members[member].keepNotes()
+      if isOn { members[member].keepNotes() } else { members[member].stopKeepingNotes() }
       emitDetails(of: member)
       if members[member].appliedIndex > 0 { trace(member, .preloaded) }
       if !members[member].isUp { trace(member, .crashed) }
     }
-  }
-
-  /// Undoes `emitRaftActivity`.
-  package mutating func stopEmittingRaftActivity(of cluster: ClusterID) {
-    groups[cluster].isTraced = false
-    tracesRaft = groups.contains(where: \.isTraced)
-    for member in groups[cluster].members { members[member].stopKeepingNotes() }
   }
 
   func trace(_ member: MemberIndex, _ activity: @autoclosure () -> RaftActivity) {
