@@ -142,7 +142,8 @@ extension Metric {
       + "the scenario has a recovery step. It is the worse of client.worstDowntime and "
       + "client.call.downtime. With Kubernetes, it is client.call.downtime, or without end users "
       + "kubernetes.api.downtime. Without a filter, the worst region is reported. With `during`, "
-      + "only the downtime within that interval counts.")
+      + "only the downtime within that interval counts. A gap of under a second is no downtime "
+      + "for etcd's clients; client.outage has it.")
   public static let unserved = Metric(
     .scalar, "client.unserved", "downtime", .duration, .lower, [.cluster, .region, .operation],
     aliases: ["unserved", "client.downtime"], needs: [.load], aggregation: .maximum,

@@ -109,7 +109,8 @@ final class ScreenContentTests: XCTestCase {
     try LongRun.require()
     let fault = "faults: [{ at: 8s, kind: endpoints, service: shop, group: a, ready: 1 }]"
     let run = try outcome(Self.federated + Self.writes + fault)
-    try expect([run], #"discovery after an export, longest: [56]\d ms"#, "write write sync sync")
+    try expect(
+      [run], #"discovery of an export or withdrawal, longest: [56]\d ms"#, "write write sync sync")
     XCTAssertNil(WriteRoute(run, Scorecard(run)))
   }
 

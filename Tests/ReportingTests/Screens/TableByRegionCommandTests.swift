@@ -64,6 +64,24 @@ final class TableByRegionCommandTests: XCTestCase {
     XCTAssertTrue(screen.contains("Users are down for \(cell.1)"), screen)
   }
 
+  /// With a timeout of 500 ms, the election takes less than the second from which downtime counts.
+  func testAnElectionThatIsTooQuickForDowntimeIsStillMentioned() throws {
+    try LongRun.require()
+    let local = """
+      duration: 12s
+      regions: [dc]
+      groups: [{ name: etcd, members: { dc: 3 }, electionTimeout: 500ms }]
+      load: { from: dc, operation: put, arrivals: { poisson: 50/s } }
+      faults: [{ at: 6s, kind: crash, target: leader }]
+      """
+    let screen = try run("run", ["--expect", "write p99 < 1ms"], on: local).output
+    XCTAssertTrue(screen.contains(/The longest gap, [4-9]\d\d ms, is too short/), screen)
+    XCTAssertTrue(screen.contains("write latency p99, whole run"), screen)
+    let options = ["--vary", "electionTimeout=500ms,2s", "--seeds", "1..2"]
+    let sweep = try run("sweep", options, on: local).output
+    XCTAssertTrue(sweep.contains("the worst of 2 seeds. A gap of under a second"), sweep)
+  }
+
   func testTheBlockOfAFaultHasEveryRegionThatIsDown() throws {
     // The loss of the leader stops all regions, and then slows down only the clients in fra.
     let text = Self.sites.replacing("leader: ams", with: "leader: fra")

@@ -121,7 +121,7 @@ package struct ArgumentParser {
         extra.count == 1 ? "Unexpected argument \(list)." : "Unexpected arguments: \(list).")
     }
     if given.count < spec.count.lowerBound {
-      let missing = spec.arguments.map(\.label).joined(separator: " ").split(separator: " ")
+      let missing = spec.arguments.flatMap { $0.label.matches(of: /<[^>]*>\S*/).map(\.output) }
       let label = missing[min(given.count, missing.count - 1)]
       throw parsed.error("Missing expected argument '\(label)'.")
     }

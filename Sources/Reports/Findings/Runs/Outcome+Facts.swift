@@ -3,6 +3,16 @@ import FedsimScorecards
 import FedsimStatistics
 
 extension Outcome {
+  /// The longest time in which etcd's clients had no success, in nanoseconds, if requests failed
+  /// but no gap reached the second from which it is downtime; nil otherwise.
+  package var briefGap: Int64? {
+    func longest(_ metric: Metric) -> Int64? { wholeRunRecords(metric).map(\.scalar).max() }
+    guard isDisturbed, !hasData(.nodesTotal), total(.operationsFailed) > 0,
+      longest(.kindDowntime) == 0, let gap = longest(.outage)
+    else { return nil }
+    return (100_000_000..<1_000_000_000).contains(gap) ? gap : nil
+  }
+
   /// Whether a client read what another cluster or member had written, so that it could be stale.
   package var measuresStaleness: Bool {
     hasData(.staleness)

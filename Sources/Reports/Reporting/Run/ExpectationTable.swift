@@ -79,10 +79,16 @@ struct ExpectationTable {
 
   private func row(of item: Judgement.Item, _ card: Scorecard) -> Row {
     var texts = item.figureTexts(frame.options.timeUnit, isRounded: item.verdict != .failed)
-    var name: String?
+    var (name, scope): (String?, String) = (nil, "")
     if case .metric(let metric, let statistic) = item.rule.subject {
       let isOfWholeRun = item.rule.window == nil && item.rule.against == nil
       name = self.name(of: metric, item.rule.filter, card)
+      // The table by region has the percentiles from before the fault, which can be much lower.
+      if isOfWholeRun, item.verdict == .failed, outcomes[0].isDisturbed,
+        metric.entry.kind == .distribution, statistic != .max
+      {
+        scope = ", whole run"
+      }
       if isOfWholeRun, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
@@ -93,7 +99,8 @@ struct ExpectationTable {
     }
     let hidden = item.isLenientPass ? item.hiddenText(in: outcomes[0], isBrief: true) : nil
     return Row(
-      label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)), actual: texts.actual,
+      label: outcomes[0].withoutProvider(item.rule.subjectText(naming: name)) + scope,
+      actual: texts.actual,
       limit: texts.limit, value: item.actual,
       verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
       style: item.style)

@@ -111,16 +111,16 @@ struct Statement {
   }
 
   /// Returns a clause on the other regions' clients if `finding` is the downtime of one region of
-  /// the only etcd cluster, and theirs is less than half as long; nil otherwise.
+  /// the only etcd cluster; nil otherwise.
   private func downtimeElsewhere(than finding: RowFinding) -> String? {
     guard finding.row == .apiDowntime, finding.figure.metric == .kindDowntime,
       outcome.clusters.count == 1, card.periods.count == 1, card[.callDowntime] == nil,
-      let region = finding.figure.region, let own = finding.figure.value
+      !finding.figure.isEverywhere, let region = finding.figure.region
     else { return nil }
     let others = card.figuresByPlace(of: .apiDowntime).filter { $0.region != region }
     // Clients that are lost with their region have no downtime either.
     let lost = outcome.faults.map(\.lostRegion)
-    guard let longest = others.compactMap(\.value).max(), longest * 2 < own,
+    guard let longest = others.compactMap(\.value).max(),
       !others.contains(where: { $0.isUnrecovered || lost.contains($0.region) })
     else { return nil }
     let names = others.compactMap(\.region).map(shortName)

@@ -79,7 +79,7 @@ extension FigureList {
       ?? worst("dead endpoint returned for", .resolveWrongFor)
     let empty =
       summary.table.harms.contains(.emptyLookups) ? nil : worst("empty lookups", .resolveEmpty)
-    return [worst("discovery after an export, longest", .discoveryLag), dead, empty]
+    return [worst("discovery of an export or withdrawal, longest", .discoveryLag), dead, empty]
       .compactMap(\.self)
   }
 

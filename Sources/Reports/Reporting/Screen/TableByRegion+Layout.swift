@@ -115,6 +115,9 @@ extension TableByRegion {
     if totals.contains(where: { ScoreRow.apiDowntime.range(of: $0) != nil }) {
       notes.append("A range is that of the \(outcomes[0].runs.count) seeds.")
     }
+    if outcomes.count == 1, let gap = outcomes[0].briefGap {
+      notes.append("The longest gap, \(PlainNumber.duration(gap)), is too short to be downtime.")
+    }
     if columns.contains(where: { $0.metric == .apiWrite }) {
       let usesSeveral = outcomes.contains {
         $0.runs[0].records(of: .apiDowntime).count > $0.regionsWithClients.count

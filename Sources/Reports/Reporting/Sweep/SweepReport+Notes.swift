@@ -1,6 +1,7 @@
 import FedsimDocuments
 import FedsimFindings
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 
@@ -28,6 +29,19 @@ extension SweepReport {
           + "timeout of 5 heartbeats to 50 s.")
     }
     return notes + warnings
+  }
+
+  /// Returns the note on what the cells of a downtime among `columns` mean; empty if it needs none.
+  func downtimeNotes(on columns: [SweepData.Column]) -> [String] {
+    guard columns.compactMap(\.row).contains(where: ScoreRow.downtimes.contains) else { return [] }
+    let seeds = points.map(\.outcome.runs.count).max() ?? 0
+    let hasGap =
+      columns.contains { $0.row == .apiDowntime } && points.contains { $0.outcome.briefGap != nil }
+    let sentences = [
+      seeds > 1 ? "A downtime is that of the worst of \(seeds) seeds." : nil,
+      hasGap ? "A gap of under a second, as in a quick election, is no downtime." : nil,
+    ].compactMap(\.self)
+    return sentences.isEmpty ? [] : [sentences.joined(separator: " ")]
   }
 
   private func place(of point: SweepPoint) -> String {

@@ -76,7 +76,7 @@ package struct SweepReport: Exportable, Sendable {
     let isTrendMisleading = points.contains { $0.hiddenFigure != nil }
     data.notes =
       (answer.isEmpty || isTrendMisleading ? [] : verdict)
-      + notes(on: figures.measures, in: data.rows)
+      + downtimeNotes(on: data.columns) + notes(on: figures.measures, in: data.rows)
     if answer.isEmpty { data.summary = verdict }
     data.footer = points.map(\.outcome).pageFooter
     return data
