@@ -50,7 +50,7 @@ final class LowTerminalTests: XCTestCase {
       let command = "fedsim run builtin:6-synchronization --set heartbeat=500ms"
       XCTAssertEqual(try programs.run("\(command) --export json=run.json", in: folder).status, 0)
       let text = try screen(["report", "\(folder)/run.json"])
-      for part in ["When do the other clusters see", "stale", "Scenario warnings: W204 and W207"] {
+      for part in ["What does Seattle read", "stale", "Scenario warnings: W204 and W207"] {
         XCTAssertTrue(text.contains(part), "\(part)\n\(text)")
       }
     }
