@@ -27,6 +27,25 @@ final class InputFormatTests: XCTestCase {
     }
   }
 
+  func testTheDirectivesOfASystemdUnitAreNotTakenForDamagedLines() throws {
+    let unit = """
+      [Service]
+      Type=notify
+      ExecStart=/usr/local/bin/etcd \\
+        --election-timeout=2500
+      ; ExecStart=/usr/local/bin/etcd --election-timeout=9000
+      Environment="DAEMON_ARGS=--heartbeat-interval=250"
+      LimitNOFILE=40000
+
+      """
+    let result = try imported(unit)
+    try assertValues(result, ["groups.0.electionTimeout": "2.5s", "groups.0.heartbeat": "250ms"])
+    XCTAssertEqual(result.warnings.filter { $0.hasPrefix("file:") }, [])
+    assertWarns(try imported(unit + "EnvironmentFile=/etc/etcd.env\n"), "import it too")
+    assertWarns(try imported(unit + "ExecStart=/bin/etcd \\\n"), "flags may be missing")
+    assertWarns(try imported(unit + "INTERVAL=250\n"), "wrapped or cut")
+  }
+
   func testTablesOfNodes() throws {
     let result = try imported(Pastes.nodeTable)
     try assertValues(

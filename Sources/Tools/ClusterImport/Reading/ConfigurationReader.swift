@@ -71,9 +71,18 @@ struct ConfigurationReader {
     return Component(rawValue: name)
   }
 
+  /// Returns whether `line` is a section header of a systemd unit, or a directive such as
+  /// `Restart=always`.
+  static func isPartOfSystemdUnit(_ line: String) -> Bool {
+    let name = line.prefix(while: \.isLetter)
+    let isCapitalized = name.first?.isUppercase == true && name.contains(where: \.isLowercase)
+    return ["[Unit]", "[Service]", "[Install]"].contains(line)
+      || isCapitalized && line.dropFirst(name.count).hasPrefix("=")
+  }
+
   /// Reads a line that is not part of a document. Returns whether it holds flags or variables.
   mutating func read(line: String) -> Bool {
-    let words = Self.words(in: line)
+    let words = Self.words(in: line).map(Self.withoutVariableOfFlags)
     if let component = words.lazy.compactMap(Self.program).first { lineScope = .program(component) }
     for name in ["k3s", "rke2"] where line.contains("\(name) server") {
       configuration.distribution = Distribution(rawValue: name).map { ($0, .read("its command")) }
@@ -133,6 +142,12 @@ struct ConfigurationReader {
     if isMisplaced, Self.commonFlags.contains(flag.name) { return false }
     configuration.add(.init(component: component, name: flag.name, value: value))
     return true
+  }
+
+  /// Returns the flag in a word such as `KUBELET_EXTRA_ARGS=--max-pods=50`, or any other word.
+  private static func withoutVariableOfFlags(_ word: String) -> String {
+    guard !word.hasPrefix("-"), let assignment = word.firstRange(of: "=--") else { return word }
+    return "--" + word[assignment.upperBound...]
   }
 
   /// Returns the words of `text` without quotes, backslashes and trailing commas.

@@ -90,7 +90,12 @@ struct PasteReader {
   /// document, in which case `offset` has advanced.
   private mutating func read(lineAt range: Range<Int>) throws(ImportError) -> Bool {
     let line = text.trimmed(range)
+    // This is the other form of a comment in a systemd unit.
+    guard !line.hasPrefix(";") else { return false }
     let mayBeCut = range.upperBound == text.bytes.count
+    if line.hasSuffix(" \\"), text.skippingBlanks(from: range.upperBound) == text.bytes.count {
+      warn("the command continues after the last line, so flags may be missing")
+    }
     switch try metrics.read(line, mayBeCut: mayBeCut) {
     case .sample: return false
     case .comment:
@@ -122,6 +127,10 @@ struct PasteReader {
       unused.note(line)
     } else if flags.read(line: line) {
       if mayBeCut { warn(Self.cutLine) }
+    } else if line.hasPrefix("EnvironmentFile=") {
+      warn("this file of variables may hold further settings; import it too")
+    } else if ConfigurationReader.isPartOfSystemdUnit(line) {
+      unused.note(line)
     } else {
       try leaveOut(line)
     }
