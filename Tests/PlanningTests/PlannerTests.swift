@@ -94,6 +94,24 @@ final class PlannerTests: XCTestCase {
     }
   }
 
+  /// The member in us-east-1 returns when Singapore leads. Until the leader notices that its old
+  /// streams are dead, 30 s after the loss, the pipeline cannot carry that member's messages.
+  func testTheDowntimeAfterARegionsReturnCountsForItsOutage() throws {
+    try LongRun.require()
+    let sites = ["gcp:us-central1", "aws:us-east-1", "aws:ap-southeast-1"].map { Site(named: $0) }
+    let users = [Site(named: "aws:us-east-2"), sites[0], sites[2]]
+    var request = PlanningRequest(
+      users: users.map { .init(site: $0, weight: 1) }, candidates: sites)
+    (request.clientTimeout, request.givenOutage) = (.seconds(2), .seconds(10))
+    request.allowsWaiting = true
+    let scenarios = try Planner(request).scenarios(of: Topology(.stretched, sites: sites))
+    let outcomes = try simulate(scenarios.plans)
+    let layout = Assessment(scenarios, outcomes: outcomes, for: request)
+    let gaps = try XCTUnwrap(outcomes.last).value(.outage, .value).merged ?? 0
+    XCTAssertGreaterThan(gaps, request.outage.nanoseconds, "no downtime outlasts an outage")
+    XCTAssertGreaterThanOrEqual(layout.impacts.flatMap(\.downtimes).max() ?? 0, gaps * 9 / 10)
+  }
+
   func testFewerCandidatesNeverGiveAFasterLayout() {
     forEverySeed(count: LongRun.choose(quick: 20, long: 100)) { draws in
       let wide = request(candidates: 8, &draws)

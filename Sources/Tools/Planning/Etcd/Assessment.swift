@@ -7,7 +7,8 @@ import FedsimStatistics
 /// nanoseconds. Figures that a requirement limits are those of the worst seed.
 public struct Assessment: Sendable {
   /// The effect of one outage. Its downtime is the longer of those in a run of its own and in the
-  /// run that has all outages in turn, where earlier outages may have moved the leader.
+  /// run that has all outages in turn, where earlier outages may have moved the leader. Both
+  /// include any downtime that follows the return of the lost members.
   public struct Impact: Sendable {
     /// The scenario and the outcome of the run with only this outage.
     public let scenario: TopologyScenario
@@ -75,7 +76,7 @@ public struct Assessment: Sendable {
     }
     writeP99 = writes.contains(nil) ? nil : tails.max()
     impacts = zip(scenarios.single, outcomes).map {
-      Impact($0, outcome: $1, inTurn: inTurn.outcome, users: regions)
+      Impact($0, outcome: $1, inTurn: inTurn, users: regions)
     }
     self.inTurn = inTurn
     let bytes = Int128(outcome.value(.wanBytes, .value).merged ?? 0)
@@ -190,21 +191,22 @@ public struct Assessment: Sendable {
 
 extension Assessment.Impact {
   /// `users` holds the label of each region with users.
-  fileprivate init(_ scenario: TopologyScenario, outcome: Outcome, inTurn: Outcome, users: [Labels])
-  {
-    func timesBySeed(_ metric: Metric, _ outcome: Outcome, _ pairs: [Labels.Pair]) -> [Int64] {
-      outcome.value(metric, .value, filter: Labels(pairs)).perSeed.map { $0.value ?? 0 }
+  fileprivate init(
+    _ scenario: TopologyScenario, outcome: Outcome,
+    inTurn: (scenario: RequirementsScenario, outcome: Outcome), users: [Labels]
+  ) {
+    let requests = users.map { region in ["write", "read"].map { region.adding(.operation, $0) } }
+    let alone = requests.map { kinds in
+      kinds.map { outcome.value(.unserved, .value, filter: $0).perSeed.map { $0.value ?? 0 } }
     }
-    let alone = users.map { region in
-      ["write", "read"].map {
-        timesBySeed(.unserved, outcome, region.pairs + [.init(.operation, $0)])
+    let turns = inTurn.scenario.turns(of: scenario.outage)
+    func timesBySeed(of kind: Labels) -> [Int64] {
+      inTurn.outcome.runs.map { run in
+        let gaps = run.downPeriods(of: .unserved, kind)
+        return turns.map(gaps.overlap).max() ?? 0
       }
     }
-    let lost = scenario.plan.sites.filter(scenario.outage.affects)
-    let times = zip(users, alone).map { region, alone in
-      alone
-        + lost.map { timesBySeed(.outageDowntime, inTurn, region.pairs + [.init(.from, $0.name)]) }
-    }
+    let times = zip(requests, alone).map { kinds, alone in alone + kinds.map(timesBySeed) }
     let longest = times.map { $0.joined().max() ?? 0 }
     (self.scenario, self.outcome, downtimes) = (scenario, outcome, longest)
     downtimeBySeed = outcome.runs.indices.map { seed in times.joined().map { $0[seed] }.max() ?? 0 }

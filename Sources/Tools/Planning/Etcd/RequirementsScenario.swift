@@ -39,6 +39,16 @@ struct RequirementsScenario: Sendable {
     (self.root, plan) = (root, try shared.topology.plan(of: root))
   }
 
+  /// Returns the times from each loss of a place that `outage` hits until the next loss.
+  func turns(of outage: Outage) -> [ExpectRule.Window] {
+    let losses = plan.outages
+    let ends = losses.dropFirst().map(\.window.from) + [plan.duration.nanoseconds]
+    return zip(losses, ends).compactMap { loss, end in
+      let isHit = loss.regions.contains { outage.affects(plan.sites[$0]) }
+      return isHit ? ExpectRule.Window(from: loss.window.from, to: end) : nil
+    }
+  }
+
   private static func expectations(steadyState: ExpectRule.Window, _ request: PlanningRequest)
     -> [JSONNode]
   {
