@@ -76,6 +76,7 @@ final class ReportTests: XCTestCase {
     enum Message: SimPayload {
       case append(term: Term, leader: NodeID?, [Int], peers: Set<Int>, name: String)
       case vote(Bool)
+      case reject(Term)
 
       func combine(into digest: inout RunDigest) {}
     }
@@ -83,6 +84,7 @@ final class ReportTests: XCTestCase {
       term: Term(rawValue: 2), leader: NodeID(0), [7, 8, 9], peers: [1, 2], name: "x")
     XCTAssertEqual(append.traceDetail, "term=2 leader=n1 [3] peers[2]")
     XCTAssertEqual(Message.vote(true).traceDetail, "true")
+    XCTAssertEqual(Message.reject(Term(rawValue: 3)).traceDetail, "Term=3")
   }
 
   func testStepsOfAStoreAreDrawn() throws {

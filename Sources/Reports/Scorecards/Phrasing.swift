@@ -91,7 +91,11 @@ package struct Phrasing: Sendable {
     return notes.isEmpty ? "" : " (\(notes.joined(separator: ", in which ")))"
   }
 
-  var pods: String { scope.owner.map { "the pods of \($0)" } ?? "the pods" }
+  /// The pods that a figure counts. Without Kubernetes, they are only the endpoints of services.
+  var pods: String {
+    let all = figure.metric == .aftermath ? "the pods behind the services" : "the pods"
+    return scope.owner.map { "the pods of \($0)" } ?? all
+  }
 
   /// Returns the figure followed by the singular or the plural.
   func counted(_ singular: String, _ plural: String) -> String {

@@ -105,7 +105,7 @@ extension Advice {
     let count = trials.count { !$0.remedy.removesFault }
     let tried =
       count == 0
-      ? "This system has no setting to try."
+      ? "No change was tried."
       : "\(counted(count, "change").capitalizedFirst) \(count == 1 ? "was" : "were") tried."
     func goal(_ rows: [ScoreRow], _ word: String) -> String {
       baseline.harms.isEmpty

@@ -18,7 +18,7 @@ struct MetricCharts {
     guard lines.isEmpty else { return lines }
     let reason =
       switch kind {
-      case .staleness: "no client reads an object that another cluster or member has written"
+      case .staleness: "no load reads an object that another cluster or member has written"
       case .failover: "no hub marks a cluster as failed"
       case .traffic: "nothing is sent between regions"
       case .heatmap: "the scenario has only one region"

@@ -36,7 +36,10 @@ struct FieldSummary {
       if value is any BinaryInteger || value is Bool || value is NodeID {
         return fields.append(label.isEmpty ? "\(value)" : "\(label)=\(value)")
       }
-      // A wrapper such as `struct Term { var rawValue: UInt64 }` takes the name of its field.
+      // A wrapper such as `struct Term { var rawValue: UInt64 }` takes the name of its field,
+      // or else that of its type.
+      let isUnnamedWrapper = label.isEmpty && mirror.children.map(\.label) == ["rawValue"]
+      let label = isUnnamedWrapper ? String(describing: mirror.subjectType) : label
       let isWrapper = mirror.children.count == 1 && !label.isEmpty
       for child in mirror.children {
         let name = child.label.flatMap { $0.hasPrefix(".") ? nil : $0 } ?? ""

@@ -169,8 +169,10 @@ extension ElectionTracer {
     guard total > 0 else { return nil }
     let subject = total == 1 ? "One campaign fails" : "\(counted(total, "campaign")) fail"
     guard failures.count > 1 else { return "\(subject), because \(failures[0].failure.reason)." }
-    return
-      "\(subject): \(failures.prefix(3).map { "\($0.count) because \($0.failure.reason)" }.listed)."
+    let main = failures.prefix(3).map { "\($0.count) because \($0.failure.reason)" }
+    let rest = failures.dropFirst(3).reduce(0) { $0 + $1.count }
+    let others = rest == 1 ? "1 for another reason" : "\(rest) for other reasons"
+    return "\(subject): \((main + (rest > 0 ? [others] : [])).listed)."
   }
 
   /// The sentence that gives the election timeout, and the round trip if that comes near it; nil if
