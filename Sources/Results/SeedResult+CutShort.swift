@@ -54,18 +54,38 @@ extension SeedResult {
     return finished.value(of: statistic, withUnbounded: all.count - finished.count)
   }
 
-  /// Whether replication is overloaded until the last tenth of the run.
-  private var hasGrowingBacklog: Bool {
-    records(of: .overloadOffered).contains { overload in
-      let times = [Metric.overloadStart, .overloadDuration].map { number($0, overload.labels) ?? 0 }
-      return !overload.isRequestOverload && times[0] &+ times[1] >= endTime / 10 * 9
+  /// Returns whether the `value` of a percentile in normal operation would be higher if the backlog
+  /// of an overload had arrived.
+  package func isUnderstatedByBacklog(
+    _ value: Int64, of metric: Metric, _ statistic: Statistic, filter: Labels
+  ) -> Bool {
+    guard endOfReplicationOverload != nil else { return false }
+    guard let firstFault = disturbances.first?.from else {
+      return worstCase(of: metric, statistic, filter: filter, window: nil) == .max
     }
+    // A change that was made before the fault, and is still missing, has at least this age.
+    let leastAge = endTime &- firstFault
+    let oldest = unfinished(metric, filter).compactMap(\.value.histogram?.max).max() ?? 0
+    return oldest >= leastAge && value >= leastAge
+  }
+
+  /// The time at which the backlog of replication stopped growing; nil without an overload.
+  private var endOfReplicationOverload: Int64? {
+    records(of: .overloadOffered).first { !$0.isRequestOverload }.map {
+      (number(.overloadStart, $0.labels) ?? 0) &+ (number(.overloadDuration, $0.labels) ?? 0)
+    }
+  }
+
+  /// Returns whether work of this `age` is part of the backlog of an overload: it was made before
+  /// that overload ended, or the overload lasts until the last tenth of the run.
+  private func isInBacklog(age: Int64) -> Bool {
+    endOfReplicationOverload.map { $0 >= min(endTime &- age, endTime / 10 * 9) } ?? false
   }
 
   /// Returns whether the pending work of `record` is stalled or falling behind, and not in flight.
   private func isStalled(_ record: MetricRecord, ordinaryAge: Int64) -> Bool {
     guard let age = record.value.histogram?.max, age > Self.leastStall else { return false }
-    guard !hasGrowingBacklog else { return true }
+    guard !isInBacklog(age: age) else { return true }
     return switch DelayTrend(before: record, age: age, in: self) {
     case .steady: false
     case .growing: true

@@ -156,10 +156,13 @@ struct PeriodReader {
   /// Returns the index of a run whose end has left the changes of `figure` stalled. They count with
   /// their age at that time, so a delay of a second or more is then only a lower bound.
   private func runWithStalledChanges(behind figure: ScoreFigure) -> Int? {
-    guard !quantity.isRequest, figure.phase != .normal, figure.value ?? 0 >= 1_000_000_000 else {
-      return nil
+    guard !quantity.isRequest, let value = figure.value, value >= 1_000_000_000 else { return nil }
+    return outcome.runs.firstIndex { run in
+      guard figure.phase == .normal else {
+        return run.hasStalledChanges(metric, figure.filter) == true
+      }
+      return run.isUnderstatedByBacklog(value, of: metric, figure.statistic, filter: figure.filter)
     }
-    return outcome.runs.firstIndex { $0.hasStalledChanges(metric, figure.filter) == true }
   }
 
   private func records(of run: SeedResult, in period: RunPhase) -> [MetricRecord] {

@@ -23,6 +23,8 @@ struct FederationMetrics: Sendable {
   var newDisruption: SimTime?
   /// The period of the change that was recorded last.
   private var periodOfLastChange: Int?
+  /// The time of the last sample before the first fault, if that sample found an overload.
+  private var overloadBeforeFaults: SimTime?
   private(set) var longestLag: LongestDelays
   private(set) var lagCauses: LagSampler?
   private var lagAccounts: LagAccounts?
@@ -73,9 +75,7 @@ struct FederationMetrics: Sendable {
         pair: copy.pair, made: acknowledged, lag: duration,
         obstacle: duration >= OutageMeter.shortestOutage ? lagAccounts?.mainObstacle : nil,
         wasSlowed: addedDelay >= LagPeriodFinder.notableSlowdown)
-      var part = engine.disruptions.part(ofRequestFrom: acknowledged)
-      part.position = lagPeriods.position(
-        of: change, own: part.position, engine.disruptions.periods)
+      let part = part(of: change, engine.disruptions)
       lagByPeriod[copy.pair].record(duration, downtime: downtime, in: part)
       periodOfLastChange = part.position.period
       lagAccounts?.record(copy, in: part)
@@ -97,6 +97,19 @@ struct FederationMetrics: Sendable {
       if let fault = fault ?? latestFault { record(kind, engine.now - fault.at, of: fault) }
     case .faultBegan, .rollout, .served: break
     }
+  }
+
+  /// Returns the part of the run for which the lag of `change` counts.
+  private mutating func part(of change: LagPeriodFinder.Change, _ disruptions: Disruptions)
+    -> RunPart
+  {
+    // Without the backlog of an overload, only the few fastest changes would count as normal.
+    if let overloadBeforeFaults, change.made <= overloadBeforeFaults, change.obstacle == .queue {
+      return RunPart(.normal, .outside)
+    }
+    var part = disruptions.part(ofRequestFrom: change.made)
+    part.position = lagPeriods.position(of: change, own: part.position, disruptions.periods)
+    return part
   }
 
   /// Records `harm` with the time since the latest fault, if there has been one.
@@ -153,6 +166,8 @@ struct FederationMetrics: Sendable {
       federation.transport, federation.replication, federation.shared,
       in: context.engine.disruptions.part(ofRequestFrom: context.now), context.engine)
     if let waits { lagAccounts?.record(waits, at: context.now) }
+    guard !context.engine.disruptions.hasOccurred else { return }
+    overloadBeforeFaults = lagCauses?.isOverloaded == true ? context.now : nil
   }
 
   /// Records that the last change, which was made at `time`, is still missing when the run ends.

@@ -327,7 +327,7 @@ public struct Observers: Sendable {
       records.merge(hub.recorder.records)
     }
     addTraffic(at: end, context.engine)
-    outages?.addMetrics(plan, clients, to: &records)
+    outages?.addMetrics(until: end, plan, clients, to: &records)
     emptyLookups.addMetrics(plan, to: &records)
     reads.addMetrics(plan, at: end, to: &records)
     queues.addMetrics(plan, to: &records)

@@ -50,7 +50,9 @@ struct OutageMetrics: Sendable {
   }
 
   /// Adds the metrics of the worst outage of each region. `clients` must be finished.
-  func addMetrics(_ plan: Plan, _ clients: ClientMetrics, to records: inout RunRecords) {
+  func addMetrics(
+    until end: SimTime, _ plan: Plan, _ clients: ClientMetrics, to records: inout RunRecords
+  ) {
     let losses = outages.map { dataLoss(in: $0, plan) }
     let hitRegions = outages.map(\.regions)
     for lost in plan.regions.indices {
@@ -63,10 +65,15 @@ struct OutageMetrics: Sendable {
         ])
       for region in plan.regions.indices {
         let meters = clients.outages.flatMap { $0[region].directions }
-        let times = own.filter { isTested[$0 * regionCount + region] }.flatMap { outage in
-          meters.map { $0.downtime(during: outages[outage].window) }
-        }
-        records.add(plan.labels(region: region, from: lost), [.outageDowntime: times.max()])
+        let windows = own.filter { isTested[$0 * regionCount + region] }.map { outages[$0].window }
+        let times = windows.flatMap { window in meters.map { $0.downtime(during: window) } }
+        let labels = plan.labels(region: region, from: lost)
+        records.add(labels, [.outageDowntime: times.max()])
+        // The downtime of an outage that is over cannot grow, even if clients are down again.
+        guard windows.contains(where: { $0.to >= end.nanoseconds }),
+          let age = meters.map(\.unrecovered).max(), age > .zero
+        else { continue }
+        records.markCutShort(.outageDowntime, labels, age: age)
       }
     }
   }

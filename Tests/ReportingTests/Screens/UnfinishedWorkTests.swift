@@ -57,6 +57,47 @@ final class UnfinishedWorkTests: XCTestCase {
     XCTAssertEqual(Judgement(run).exitCode, .done)
   }
 
+  /// Almost nothing is delivered, so half of the changes of the first 10 s wait for about 10 s.
+  func testTheBacklogOfAnOverloadCountsForTheLagBeforeAFault() throws {
+    for strategy in ["hubPush, hub: a", "peerWatch"] {
+      try checkOverload(of: strategy)
+    }
+  }
+
+  private func checkOverload(of strategy: String) throws {
+    let overloaded = """
+      warmup: 1s
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: \(strategy), controllers: { writes: 1/s } }
+      load: [{ from: a, arrivals: { fixed: 20/s }, keys: { count: 5000 } }]
+
+      """
+    let fault = "faults: [{ at: 10s, for: 1s, kind: partition, isolate: b }]\n"
+    for (text, leastSeconds) in [(overloaded, 6), (overloaded + fault, 9)] {
+      let run = try outcome(text, expecting: ["federation.syncLag, stat: max, below: 1m"])
+      XCTAssertEqual(Judgement(run).exitCode, .undecided, text)
+      let screen = try ScreenRules.check([run])
+      XCTAssertTrue(screen.contains("with no recovery"), screen)
+      let lag = try XCTUnwrap(Scorecard(run)[.lagMedian])
+      XCTAssertGreaterThan(lag.value ?? 0, Int64(leastSeconds) * 1_000_000_000, text)
+      XCTAssertTrue(lag.isUnrecovered, text)
+    }
+  }
+
+  func testTheDowntimeOfAnOutageIsOpenOnlyWhileThatOutageLasts() throws {
+    let cluster = """
+      groups: [{ name: etcd, members: { a: 1 } }]
+      load: [{ from: b, arrivals: { fixed: 10/s } }]
+
+      """
+    let loss = "{ at: 6s, kind: regionLoss, region: a"
+    try check(cluster + "faults: [\(loss) }]\n", ["outage.downtime, atMost: 1m": .undecided])
+    let crash = "{ at: 13s, kind: crash, target: a }"
+    try check(
+      cluster + "faults: [\(loss), for: 2s }, \(crash)]\n",
+      ["outage.downtime, atMost: 3s": .met, "client.unserved, atMost: 1m": .undecided])
+  }
+
   func testAnOutageThatHasNotEndedMeetsOnlyLowerLimits() throws {
     try LongRun.require()
     let design = """

@@ -19,6 +19,9 @@ package struct Overload {
   package let runCount: Int
   /// The start and the length of an overload that passes, in nanoseconds; nil for a lasting one.
   package let spike: (start: Int64, length: Int64)?
+  /// The time that the rates of a lasting overload of replication cover, if that is less than most
+  /// of the run. A backlog stops growing when new changes replace those that wait.
+  package let timeOfGrowth: Int64?
   /// Whether the completed rate includes work that was offered during the warm-up.
   package let includesWarmUpBacklog: Bool
 
@@ -64,6 +67,8 @@ package struct Overload {
       median.start > outcome.warmup + 2_000_000_000
       && median.length * 2 < outcome.duration - median.start
     spike = isSpike ? (median.start, median.length) : nil
+    let coversRun = median.length >= (outcome.duration - start) / 5 * 4
+    timeOfGrowth = ofRequests || isSpike || coversRun ? nil : median.length
     self.includesWarmUpBacklog = includesWarmUpBacklog && !isSpike
   }
 

@@ -99,7 +99,8 @@ struct Statement {
       phrasing.scope.contrast = owner + contrast
       return (finding.occasion?.opening(in: outcome) ?? "") + row.declaration.clause(phrasing)
     }
-    claim.clause = clause(own, contrast: " (against \(other))")
+    let qualifier = finding.figure.isUnrecovered ? "at least " : ""
+    claim.clause = clause(qualifier + own, contrast: " (against \(other))")
     // The ratio is that of the rounded figures, so that a reader can check it.
     guard row.isNormal, row.measured?.quantity.isRequest == true, row.measured?.isTail == false,
       let high = ParsedQuantity(own)?.value, let low = ParsedQuantity(other)?.value, low > 0,

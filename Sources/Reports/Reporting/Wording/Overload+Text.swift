@@ -18,7 +18,12 @@ extension Overload {
     }
     let runs = runCount < outcome.runs.count ? " in \(runCount) of \(outcome.runs.count) runs" : ""
     let ofRequests = subject != .replication
-    return "\(name) is overloaded\(period ?? "")\(runs): \(Self.rateText(offered)) "
+    let growth = timeOfGrowth.map {
+      let time = PlainNumber.duration($0, in: PlainNumber.commonScale(for: [$0]))
+      return "in the \(time) in which the backlog grows, "
+    }
+    return "\(name) is overloaded\(period ?? "")\(runs): \(growth ?? "")"
+      + "\(Self.rateText(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
       + ", \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
       + (includesWarmUpBacklog ? ", including the backlog from the warm-up" : "")

@@ -29,22 +29,25 @@ public struct OverloadMeter: Sendable {
   private var worst:
     (start: SimTime, length: SimDuration, offered: Int64, completed: Int64, bottleneck: String)?
 
+  /// Whether the last sample was part of an overload.
+  package private(set) var isOverloaded: Bool = false
+
   public init() {}
 
   /// Takes a sample. `bottleneck` names the saturated resource, and is nil if there is none.
   public mutating func sample(_ totals: Totals, bottleneck: String?) {
     guard let bottleneck, let start else {
-      start = totals
+      (start, isOverloaded) = (totals, false)
       return
     }
     let length = totals.time - start.time
     let offered = totals.offered - start.offered
     let growth = totals.backlog - start.backlog
     // The backlog must be more than noise: ten items, 2% of the load and 250 ms worth of work.
-    guard length >= .seconds(1), growth >= 10, growth * 50 >= offered,
-      Int128(growth) * Int128(length.nanoseconds) >= Int128(offered) * 250_000_000,
-      growth > worst.map({ $0.offered - $0.completed }) ?? 0
-    else { return }
+    isOverloaded =
+      length >= .seconds(1) && growth >= 10 && growth * 50 >= offered
+      && Int128(growth) * Int128(length.nanoseconds) >= Int128(offered) * 250_000_000
+    guard isOverloaded, growth > worst.map({ $0.offered - $0.completed }) ?? 0 else { return }
     worst = (start.time, length, offered, max(0, offered - growth), bottleneck)
   }
 

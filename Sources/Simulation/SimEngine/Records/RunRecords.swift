@@ -204,7 +204,7 @@ public struct RunRecords: Sendable {
     guard let outage = record.labels[naming].flatMap(Metric.init) else { return [] }
     let related: [Metric] =
       switch outage {
-      case .unserved: [.outage, .outageDowntime]
+      case .unserved: [.outage]
       case .syncLag: [.convergence]
       case .capacityLostFor: [.capacityShortFor]
       default: []

@@ -47,6 +47,9 @@ public struct LagSampler: Sendable {
     }
   }
 
+  /// Whether the last sample found that the federation does not keep up.
+  package var isOverloaded: Bool { overload.isOverloaded }
+
   /// Attributes every copy that is missing now to the cause of its delay. Returns those causes, or
   /// nil if this sample is skipped.
   package mutating func sample(
