@@ -59,7 +59,7 @@ extension SeedResult {
   package func isUnderstatedByBacklog(
     _ value: Int64, of metric: Metric, _ statistic: Statistic, filter: Labels
   ) -> Bool {
-    guard endOfReplicationOverload != nil else { return false }
+    guard replicationOverload != nil else { return false }
     guard let firstFault = disturbances.first?.from else {
       return worstCase(of: metric, statistic, filter: filter, window: nil) == .max
     }
@@ -69,17 +69,26 @@ extension SeedResult {
     return oldest >= leastAge && value >= leastAge
   }
 
-  /// The time at which the backlog of replication stopped growing; nil without an overload.
-  private var endOfReplicationOverload: Int64? {
-    records(of: .overloadOffered).first { !$0.isRequestOverload }.map {
-      (number(.overloadStart, $0.labels) ?? 0) &+ (number(.overloadDuration, $0.labels) ?? 0)
+  /// The time in which the backlog of replication grew; nil without an overload.
+  private var replicationOverload: ExpectRule.Window? {
+    records(of: .overloadOffered).first { !$0.isRequestOverload }.map { overload in
+      let start = number(.overloadStart, overload.labels) ?? 0
+      let length = number(.overloadDuration, overload.labels) ?? 0
+      return ExpectRule.Window(from: start, to: start &+ length)
     }
+  }
+
+  /// Whether replication is overloaded when the first fault begins.
+  private var isOverloadedBeforeFault: Bool {
+    guard let overload = replicationOverload, let fault = disturbances.first else { return false }
+    return overload.from < fault.from &- Self.leastStall
+      && overload.to >= fault.from &- Self.leastStall
   }
 
   /// Returns whether work of this `age` is part of the backlog of an overload: it was made before
   /// that overload ended, or the overload lasts until the last tenth of the run.
   private func isInBacklog(age: Int64) -> Bool {
-    endOfReplicationOverload.map { $0 >= min(endTime &- age, endTime / 10 * 9) } ?? false
+    replicationOverload.map { $0.to >= min(endTime &- age, endTime / 10 * 9) } ?? false
   }
 
   /// Returns whether the pending work of `record` is stalled or falling behind, and not in flight.
@@ -94,8 +103,9 @@ extension SeedResult {
   }
 
   /// Returns the age that work reaches without being stalled: its usual p99, and as for downtime
-  /// at least three times its usual median.
+  /// at least three times its usual median. The lag of an overload is not usual.
   private func ordinaryAge(of metric: Metric, _ filter: Labels) -> Int64 {
+    if metric == .syncLag, isOverloadedBeforeFault { return Self.leastStall }
     let beforeFault = disturbances.isEmpty ? nil : histogram(metric, filter: filter, phase: .normal)
     let open = cutShort.filter {
       $0.metric == metric && $0.window == nil && $0.labels.matches(filter)

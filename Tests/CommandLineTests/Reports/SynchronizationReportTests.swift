@@ -139,12 +139,18 @@ final class SynchronizationReportTests: XCTestCase {
         """
       for seed: UInt64 in 2...3 {
         let report = try PrintedReport.of(text, seed: seed)
-        let lag = report.findings.first { $0.hasPrefix("The replication lag reaches") }
+        // One worker falls behind before the fault, and never catches up.
+        let opening =
+          workers == 1
+          ? "Before the fault, the median replication lag" : "The replication lag reaches"
+        let lag = report.findings.first { $0.hasPrefix(opening) }
         XCTAssertEqual(lag?.contains(cause), true, report.answer)
         // The workers do limit how fast the backlog drains afterward.
         let ofFault = report.findings.filter { !$0.lowercased().contains("after the fault") }
         XCTAssertEqual(ofFault.joined().contains("worker pool"), workers == 1, fault)
-        if workers == 1 { XCTAssertEqual(lag?.contains("in every receiving region"), true) }
+        guard workers == 1 else { continue }
+        XCTAssertEqual(lag?.contains("in every receiving region"), true)
+        XCTAssertTrue(ofFault.joined().contains("with no recovery"), report.answer)
       }
     }
   }
