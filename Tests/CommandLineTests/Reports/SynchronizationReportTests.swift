@@ -140,17 +140,15 @@ final class SynchronizationReportTests: XCTestCase {
       for seed: UInt64 in 2...3 {
         let report = try PrintedReport.of(text, seed: seed)
         // One worker falls behind before the fault, and never catches up.
-        let opening =
-          workers == 1
-          ? "Before the fault, the median replication lag" : "The replication lag reaches"
-        let lag = report.findings.first { $0.hasPrefix(opening) }
+        let words = workers == 1 ? "with no recovery" : "The replication lag reaches"
+        let lag = report.findings.first { $0.contains(words) }
         XCTAssertEqual(lag?.contains(cause), true, report.answer)
         // The workers do limit how fast the backlog drains afterward.
         let ofFault = report.findings.filter { !$0.lowercased().contains("after the fault") }
         XCTAssertEqual(ofFault.joined().contains("worker pool"), workers == 1, fault)
         guard workers == 1 else { continue }
-        XCTAssertEqual(lag?.contains("in every receiving region"), true)
-        XCTAssertTrue(ofFault.joined().contains("with no recovery"), report.answer)
+        let usual = report.findings.first { $0.hasPrefix("Before the fault, the median rep") }
+        XCTAssertEqual(usual?.contains("in every receiving region"), true, report.answer)
       }
     }
   }
