@@ -44,6 +44,30 @@ final class InputFormatTests: XCTestCase {
     assertWarns(try imported(unit + "EnvironmentFile=/etc/etcd.env\n"), "import it too")
     assertWarns(try imported(unit + "ExecStart=/bin/etcd \\\n"), "flags may be missing")
     assertWarns(try imported(unit + "INTERVAL=250\n"), "wrapped or cut")
+    assertWarns(try imported(unit.replacing("etcd \\", with: "etcd")), "systemd ignores")
+    try checkDropIns(of: unit)
+  }
+
+  private func checkDropIns(of unit: String) throws {
+    let timeout = "groups.0.electionTimeout"
+    let override = "ExecStart=\nExecStart=/usr/bin/etcd --election-timeout=4000\n"
+    try assertValues(try imported(unit + override), [timeout: "4s", "groups.0.heartbeat": "250ms"])
+    // A command that has no flags of its own replaces the earlier one too.
+    let stock = "ExecStart=\nExecStart=/usr/bin/etcd $DAEMON_ARGS\n"
+    try assertValues(try imported(stock), [timeout: "1s"])
+    try assertValues(
+      try imported(unit.replacing("=250\"", with: "=50\"") + stock), [timeout: "1s"])
+
+    let kubelet = """
+      Environment="KUBELET_EXTRA_ARGS=--kube-api-qps=20"
+      ExecStart=
+      ExecStart=/usr/bin/kubelet $KUBELET_EXTRA_ARGS
+
+      """
+    let both = try imported(unit + kubelet)
+    XCTAssertTrue(both.text.contains("2.5s"), both.text)
+    XCTAssertFalse(both.warnings.joined().contains("no program is named"), "\(both.warnings)")
+    XCTAssertFalse(try imported(kubelet).warnings.joined().contains("no program is named"))
   }
 
   func testTablesOfNodes() throws {

@@ -134,6 +134,10 @@ struct ConfiguredSettings {
     }
   }
 
+  mutating func removeSettings(at indices: Range<Int>) {
+    settings.removeSubrange(indices.clamped(to: settings.indices))
+  }
+
   mutating func add(_ other: ConfiguredSettings) {
     for setting in other.settings { add(setting) }
     components.formUnion(other.components)

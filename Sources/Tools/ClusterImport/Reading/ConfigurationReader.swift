@@ -17,6 +17,7 @@ struct ConfigurationReader {
   var missing: [String] = []
   /// The latest program that was named in a line, whose flags can continue in further lines.
   private var lineScope: Scope = .unknown
+  private(set) var command: SystemdCommand = SystemdCommand()
 
   /// The flags and the programs that have each, by their keys.
   private static let flags: [String: (name: String, owners: [Component])] = {
@@ -82,8 +83,14 @@ struct ConfigurationReader {
 
   /// Reads a line that is not part of a document. Returns whether it holds flags or variables.
   mutating func read(line: String) -> Bool {
-    let words = Self.words(in: line).map(Self.withoutVariableOfFlags)
-    if let component = words.lazy.compactMap(Self.program).first { lineScope = .program(component) }
+    let original = Self.words(in: line)
+    let words = original.map(Self.withoutVariableOfFlags)
+    let programs: [Component] = words.compactMap(Self.program)
+    let owners: [Component] = original.compactMap(Self.owner(ofVariableIn:))
+    let named = programs.first ?? owners.first
+    if let named { lineScope = .program(named) }
+    command.willRead(line, naming: named, into: &configuration)
+    defer { command.didRead(line, into: configuration) }
     for name in ["k3s", "rke2"] where line.contains("\(name) server") {
       configuration.distribution = Distribution(rawValue: name).map { ($0, .read("its command")) }
       configuration.format = "a command line of \(name)"
@@ -148,6 +155,17 @@ struct ConfigurationReader {
   private static func withoutVariableOfFlags(_ word: String) -> String {
     guard !word.hasPrefix("-"), let assignment = word.firstRange(of: "=--") else { return word }
     return "--" + word[assignment.upperBound...]
+  }
+
+  /// Returns the program after which the variable in such a word is named, if any.
+  private static func owner(ofVariableIn word: String) -> Component? {
+    guard !word.hasPrefix("-"), let assignment = word.firstRange(of: "=--") else { return nil }
+    let name = word[..<assignment.lowerBound].trimmingPrefix("Environment=")
+    let firstPart = name.prefix { $0 != "_" }
+    guard case .program(let program) = scope(named: name) ?? scope(named: firstPart) else {
+      return nil
+    }
+    return program
   }
 
   /// Returns the words of `text` without quotes, backslashes and trailing commas.

@@ -96,6 +96,7 @@ struct PasteReader {
     if line.hasSuffix(" \\"), text.skippingBlanks(from: range.upperBound) == text.bytes.count {
       warn("the command continues after the last line, so flags may be missing")
     }
+    if flags.command.isDetached(line) { warn(Self.detachedFlags) }
     switch try metrics.read(line, mayBeCut: mayBeCut) {
     case .sample: return false
     case .comment:
@@ -128,7 +129,7 @@ struct PasteReader {
     } else if flags.read(line: line) {
       if mayBeCut { warn(Self.cutLine) }
     } else if line.hasPrefix("EnvironmentFile=") {
-      warn("this file of variables may hold further settings; import it too")
+      warn("this file of variables may hold further settings, so make sure to import it too")
     } else if ConfigurationReader.isPartOfSystemdUnit(line) {
       unused.note(line)
     } else {
@@ -209,6 +210,9 @@ struct PasteReader {
   static let cutLine: String = "the last line has no line break, so it may be cut; check its values"
   private static let cutSample: String =
     "the last line has no line break and may be cut inside its number, so it is left out"
+  private static let detachedFlags: String =
+    "systemd ignores these flags unless the line above ends with a backslash; they are imported, "
+    + "so check that they are in force"
   private static let lacksHeader: String =
     "the table of nodes lacks its header or is filtered, so its start or other rows may be missing"
 

@@ -30,6 +30,10 @@ struct UnusedInput {
       ["PING ", "Pinging ", "icmp_seq=", "min/avg/max"], "the output of ping",
       "Give its average as the \"rtt\" of an entry of \"links\" in a scenario."
     ),
+    (
+      ["[Unit]", "[Service]"], "a systemd unit",
+      "Import all that 'systemctl cat' prints for etcd or the kubelet, and its EnvironmentFile."
+    ),
     (["Roles:  "], "a description of nodes", "Run 'kubectl get nodes -o json'."),
     (
       ["HELP etcd_server_", "TYPE etcd_server_"],
