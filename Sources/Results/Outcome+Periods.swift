@@ -48,9 +48,9 @@ extension Outcome {
 }
 
 extension SeedResult {
-  private static let overloadMetrics: [Metric] = [
-    .overloadOffered, .overloadAchieved, .overloadStart, .overloadDuration,
-  ]
+  /// The rates of an overload belong to the periods that it overlaps. Every period keeps its start
+  /// and duration, because its backlog can outlast it.
+  private static let overloadRates: [Metric] = [.overloadOffered, .overloadAchieved]
 
   /// Returns the times from each start of `period` until the next start of any period, ascending.
   package func reach(of period: FaultPeriod) -> [ExpectRule.Window] {
@@ -84,7 +84,7 @@ extension SeedResult {
     let replaced = Set(PeriodResult.metrics)
     var kept = records.filter { record in
       if record.metric == .unrecovered { return !delivered.contains(record.labels[.kind] ?? "") }
-      guard Self.overloadMetrics.contains(record.metric) else {
+      guard Self.overloadRates.contains(record.metric) else {
         return !replaced.contains(record.metric)
       }
       return reach.overlap(with: overload(at: record.labels)) > 0
@@ -97,7 +97,8 @@ extension SeedResult {
     return run
   }
 
-  private func overload(at place: Labels) -> ExpectRule.Window {
+  /// Returns the time in which the backlog of the overload with the labels `place` grew.
+  func overload(at place: Labels) -> ExpectRule.Window {
     let start = number(.overloadStart, place) ?? 0
     return .init(from: start, to: start &+ (number(.overloadDuration, place) ?? 0))
   }

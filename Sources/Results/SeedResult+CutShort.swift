@@ -23,7 +23,11 @@ extension SeedResult {
     case .convergence: return unfinished(.syncLag).isEmpty ? [] : open
     case _ where !open.isEmpty && metric.isContinuousWork:
       let ordinary = ordinaryAge(of: metric, filter)
-      return open.filter { isStalled($0, ordinaryAge: ordinary) }
+      // The work of a window waits behind all older work with the same labels.
+      return open.filter { record in
+        let oldest = window == nil ? record : wholeRunRecord(containing: record)
+        return isStalled(oldest, ordinaryAge: ordinary)
+      }
     default: return open
     }
   }
@@ -69,13 +73,20 @@ extension SeedResult {
     return oldest >= leastAge && value >= leastAge
   }
 
+  /// Returns the unfinished work of the whole run that has the metric and labels of `record`.
+  private func wholeRunRecord(containing record: MetricRecord) -> MetricRecord {
+    let whole = cutShort.first {
+      $0.window == nil && $0.metric == record.metric && $0.labels == record.labels
+    }
+    return whole ?? record
+  }
+
   /// The time in which the backlog of replication grew; nil without an overload.
   private var replicationOverload: ExpectRule.Window? {
-    records(of: .overloadOffered).first { !$0.isRequestOverload }.map { overload in
-      let start = number(.overloadStart, overload.labels) ?? 0
-      let length = number(.overloadDuration, overload.labels) ?? 0
-      return ExpectRule.Window(from: start, to: start &+ length)
+    let start = records(of: .overloadStart).first {
+      $0.labels[.kind].flatMap(QueueKind.init) == nil
     }
+    return start.map { overload(at: $0.labels) }
   }
 
   /// Whether replication is overloaded when the first fault begins.

@@ -52,6 +52,8 @@ extension FederationAgent {
       if case (.claims, .callLimit) = (blocker, member?.claimBlocker) { return .callLimit }
       return blocker
     }
+    // A rate limit also holds up the next copies while those that it has admitted are written.
+    if mirrors[i].pending != nil, let limit = mirrors[i].budget.exhaustedLimit { return limit }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff

@@ -42,6 +42,8 @@ struct CopyBudget: Sendable {
   private var waitsForClaim: Bool = false
   /// The calls to the importer's own cluster that the agent has yet to count.
   var uncountedCalls: Int = 0
+  /// The limit whose last token the latest transaction has taken while further copies were waiting.
+  private(set) var exhaustedLimit: ProgressBlocker?
 
   init(_ settings: PeerWatchSettings, _ view: WatchView) {
     (costs, batchLimit, self.view) = (settings.costs, settings.batchLimit, view)
@@ -161,7 +163,17 @@ struct CopyBudget: Sendable {
     context.copyTokens?.take(total.own, at: context.now)
     uncountedCalls += total.own
     linkTokens?.take(total.link, at: context.now)
+    let hasMoreCopies = revision.map { $0 < received } ?? true
+    exhaustedLimit = hasMoreCopies ? limitWithoutTokens(context) : nil
     return total == (0, 0) ? .zero : costs.timeOfChange
+  }
+
+  /// Returns the limit that would delay another copy the longest; nil if both have a token.
+  private func limitWithoutTokens(_ context: AgentContext) -> ProgressBlocker? {
+    let ownToken = context.copyTokens?.nextToken ?? context.now
+    let linkToken = linkTokens?.nextToken ?? context.now
+    guard context.now < max(ownToken, linkToken) else { return nil }
+    return linkToken >= ownToken ? .exportLimit : .writeLimit
   }
 
   // MARK: Claims

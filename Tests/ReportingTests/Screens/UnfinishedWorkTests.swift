@@ -62,6 +62,46 @@ final class UnfinishedWorkTests: XCTestCase {
     for strategy in ["hubPush, hub: a", "peerWatch"] {
       try checkOverload(of: strategy)
     }
+    try checkOverloadBeforeTwoFaults()
+    for rate in [10, 100] { try checkCauseOfOverload(atWritesPerSecond: rate) }
+  }
+
+  /// A quarter of the changes are delivered, so none that is made after 4 s ever arrives.
+  private func checkOverloadBeforeTwoFaults() throws {
+    let text = """
+      warmup: 0s
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: peerWatch, controllers: { writes: 5/s } }
+      load: [{ from: a, arrivals: { fixed: 20/s }, keys: { count: 5000 } }]
+      faults:
+        - { at: 8s, for: 1s, kind: partition, isolate: b }
+        - { at: 12s, for: 1s, kind: partition, isolate: a }
+
+      """
+    let lateWindow = "federation.syncLag, stat: p50, during: [15s, 16s], below: 1m"
+    let run = try outcome(text, expecting: [lateWindow])
+    XCTAssertEqual(Judgement(run).exitCode, .undecided)
+    XCTAssertEqual(run.runs[0].periods.count, 2)
+    for period in run.runs[0].periods {
+      XCTAssertTrue(run.limited(to: period.period).isOngoing(.syncLag))
+    }
+    XCTAssertTrue(try ScreenRules.check([run]).contains("made before the fault takes"))
+  }
+
+  /// At these rates, the samples of the lag usually find a write in progress.
+  private func checkCauseOfOverload(atWritesPerSecond rate: Int) throws {
+    try check(
+      """
+      warmup: 11s
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: peerWatch, controllers: { writes: \(rate)/s } }
+      load: [{ from: a, arrivals: { poisson: \(rate + 50)/s }, keys: { count: 100000 } }]
+
+      """,
+      [
+        "federation.lagShare, where: { kind: copyWriteLimit }, above: 90%": .met,
+        "overload.duration, above: 4s": .met,
+      ])
   }
 
   private func checkOverload(of strategy: String) throws {

@@ -88,7 +88,11 @@ extension Breakdown.Subject {
     case .change(let isAverage, let isAmongOthers):
       let target = region == nil && isAmongOthers ? " among the other regions" : place("to")
       let change = isAverage ? "the average change" : "the slowest change"
-      return "\(opening)\(change)\(target) takes\(atLeast)"
+      guard let occasion, occasion.phase == .normal else {
+        return "\(opening)\(change)\(target) takes\(atLeast)"
+      }
+      // A change in a backlog can still be waiting when the fault begins.
+      return "\(change)\(target) made \(occasion.text(in: outcome)) takes\(atLeast)"
     case .failedCalls: return "failed calls\(place("in"))"
     case .failedRequests(let areOfKubectl):
       let time = occasion.map { " " + $0.text(in: outcome) } ?? ""
