@@ -64,6 +64,9 @@ final class InputFormatTests: XCTestCase {
       ExecStart=/usr/bin/kubelet $KUBELET_EXTRA_ARGS
 
       """
+    for stockFile in ["KUBELET_EXTRA_ARGS=\n", "KUBELET_KUBEADM_ARGS=\"--node-ip=10.0.0.1\"\n"] {
+      XCTAssertTrue(try imported(unit, stockFile).text.contains("2.5s"), stockFile)
+    }
     let both = try imported(unit + kubelet)
     XCTAssertTrue(both.text.contains("2.5s"), both.text)
     XCTAssertFalse(both.warnings.joined().contains("no program is named"), "\(both.warnings)")

@@ -89,6 +89,7 @@ struct ConfigurationReader {
     let owners: [Component] = original.compactMap(Self.owner(ofVariableIn:))
     let named = programs.first ?? owners.first
     if let named { lineScope = .program(named) }
+    configuration.components.formUnion(owners)
     command.willRead(line, naming: named, into: &configuration)
     defer { command.didRead(line, into: configuration) }
     for name in ["k3s", "rke2"] where line.contains("\(name) server") {
@@ -104,7 +105,8 @@ struct ConfigurationReader {
     if flags.count > 1, flags[0].hasSuffix(":") { flags[0] = "--" + flags[0].dropLast() }
     let first = words.first { $0 != "-" } ?? ""
     return read(flags, in: lineScope, isStrict: false) || first.hasPrefix("--")
-      || first.hasPrefix("ETCD_") || words.count == 1 && Self.program(first) != nil
+      || !owners.isEmpty || first.hasPrefix("ETCD_")
+      || words.count == 1 && Self.program(first) != nil
       || lineScope != .unknown && words.contains { $0.hasPrefix("--") }
   }
 
@@ -157,10 +159,11 @@ struct ConfigurationReader {
     return "--" + word[assignment.upperBound...]
   }
 
-  /// Returns the program after which the variable in such a word is named, if any.
+  /// Returns the program after which the variable in such a word is named, if any. A variable such
+  /// as `KUBELET_EXTRA_ARGS` may also be empty.
   private static func owner(ofVariableIn word: String) -> Component? {
-    guard !word.hasPrefix("-"), let assignment = word.firstRange(of: "=--") else { return nil }
-    let name = word[..<assignment.lowerBound].trimmingPrefix("Environment=")
+    guard !word.hasPrefix("-"), word.contains("=--") || word.hasSuffix("_ARGS=") else { return nil }
+    let name = word.trimmingPrefix("Environment=").prefix { $0 != "=" }
     let firstPart = name.prefix { $0 != "_" }
     guard case .program(let program) = scope(named: name) ?? scope(named: firstPart) else {
       return nil

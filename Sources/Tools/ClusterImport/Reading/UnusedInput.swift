@@ -21,6 +21,9 @@ struct UnusedInput {
     message: "This is a template, such as a Helm chart's, that has not been rendered. Import the "
       + "output of 'helm template' instead.")
 
+  private static let withoutContent: String =
+    "it is empty apart from prompts, comments and flags that fedsim does not model"
+
   /// Text that identifies a kind of input, with that kind and what to do instead.
   private static let clues: [(words: [String], kind: String, advice: String)] = [
     (
@@ -157,7 +160,7 @@ struct UnusedInput {
       clue.map { "it holds \($0.kind)" }
       ?? (!others.isEmpty
         ? "it holds only \(others.listed)"
-        : damage == 0 ? "it is empty apart from prompts and comments" : "its format is unknown")
+        : damage == 0 ? Self.withoutContent : "its format is unknown")
     let advice =
       clue?.advice
       ?? "fedsim reads node lists, workloads, the output of etcdctl, scrapes of etcd, and "
