@@ -52,8 +52,6 @@ extension FederationAgent {
       if case (.claims, .callLimit) = (blocker, member?.claimBlocker) { return .callLimit }
       return blocker
     }
-    // A rate limit also holds up the next copies while those that it has admitted are written.
-    if mirrors[i].pending != nil, let limit = mirrors[i].budget.exhaustedLimit { return limit }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff
@@ -69,6 +67,15 @@ extension FederationAgent {
       let copies = (mirrors[i].pending?.mutations.count ?? 0) - 1
       return copies * 2 > mirrors[i].settings.batchLimit ? .batchLimit : nil
     }
+  }
+
+  /// Returns the rate limit that holds up the next copies from `source` while those that it has
+  /// admitted are written; nil if there is none.
+  package func exhaustedLimit(of source: ClusterID) -> ProgressBlocker? {
+    guard let i = mirror(of: source) else { return nil }
+    // The write of a mirror beside its source includes the trips to this cluster and back.
+    let isWriting = mirrors[i].pending != nil || mirrors[i].settings.isBesideSource
+    return isWriting ? mirrors[i].budget.exhaustedLimit : nil
   }
 
   /// The time until which a rate limit keeps the hub or the agent from making another call.

@@ -42,7 +42,7 @@ struct CopyBudget: Sendable {
   private var waitsForClaim: Bool = false
   /// The calls to the importer's own cluster that the agent has yet to count.
   var uncountedCalls: Int = 0
-  /// The limit whose last token the latest transaction has taken while further copies were waiting.
+  /// The limit that has set the pace of the latest transaction, which took its last token.
   private(set) var exhaustedLimit: ProgressBlocker?
 
   init(_ settings: PeerWatchSettings, _ view: WatchView) {
@@ -160,19 +160,24 @@ struct CopyBudget: Sendable {
       // The system writes the newest version, so later changes that have arrived cost nothing.
       if costs.merges, revision != nil, cost != (0, 0) { mergedUpTo[copy.key] = received }
     }
+    // A bucket that has overflowed since the last transaction has not set the pace.
+    let isOwnInUse = context.copyTokens?.hasOverflowed(at: context.now) == false
+    let isLinkInUse = linkTokens?.hasOverflowed(at: context.now) == false
     context.copyTokens?.take(total.own, at: context.now)
     uncountedCalls += total.own
     linkTokens?.take(total.link, at: context.now)
-    let hasMoreCopies = revision.map { $0 < received } ?? true
-    exhaustedLimit = hasMoreCopies ? limitWithoutTokens(context) : nil
+    exhaustedLimit = Self.limitWithoutTokens(
+      own: isOwnInUse ? context.copyTokens : nil, link: isLinkInUse ? linkTokens : nil,
+      at: context.now)
     return total == (0, 0) ? .zero : costs.timeOfChange
   }
 
   /// Returns the limit that would delay another copy the longest; nil if both have a token.
-  private func limitWithoutTokens(_ context: AgentContext) -> ProgressBlocker? {
-    let ownToken = context.copyTokens?.nextToken ?? context.now
-    let linkToken = linkTokens?.nextToken ?? context.now
-    guard context.now < max(ownToken, linkToken) else { return nil }
+  private static func limitWithoutTokens(own: TokenBucket?, link: TokenBucket?, at now: SimTime)
+    -> ProgressBlocker?
+  {
+    let (ownToken, linkToken) = (own?.nextToken ?? now, link?.nextToken ?? now)
+    guard now < max(ownToken, linkToken) else { return nil }
     return linkToken >= ownToken ? .exportLimit : .writeLimit
   }
 

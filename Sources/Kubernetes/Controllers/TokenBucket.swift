@@ -27,6 +27,9 @@ public struct TokenBucket: Equatable, Sendable {
   /// The time from which a token is available; in the past if one is available now.
   public var nextToken: SimTime { fullAt - interval * (burst - 1) }
 
+  /// Returns whether the bucket was already full before `now`, and so has wasted tokens.
+  package func hasOverflowed(at now: SimTime) -> Bool { fullAt < now }
+
   /// Returns the number of tokens that are available at `now`.
   public func available(at now: SimTime) -> Int {
     guard now < fullAt else { return Int(burst) }

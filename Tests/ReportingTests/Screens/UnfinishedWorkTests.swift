@@ -63,7 +63,7 @@ final class UnfinishedWorkTests: XCTestCase {
       try checkOverload(of: strategy)
     }
     try checkOverloadBeforeTwoFaults()
-    for rate in [10, 100] { try checkCauseOfOverload(atWritesPerSecond: rate) }
+    try checkCausesOfOverloads()
   }
 
   /// A quarter of the changes are delivered, so none that is made after 4 s ever arrives.
@@ -89,19 +89,33 @@ final class UnfinishedWorkTests: XCTestCase {
   }
 
   /// At these rates, the samples of the lag usually find a write in progress.
-  private func checkCauseOfOverload(atWritesPerSecond rate: Int) throws {
-    try check(
+  private func checkCausesOfOverloads() throws {
+    func scenario(_ strategy: String, limit: Int, load: Int) -> String {
       """
-      warmup: 11s
+      warmup: 10s
       groups: [{ name: local, perRegion: 1 }]
-      federation: { strategy: peerWatch, controllers: { writes: \(rate)/s } }
-      load: [{ from: a, arrivals: { poisson: \(rate + 50)/s }, keys: { count: 100000 } }]
+      federation: { strategy: \(strategy), controllers: { writes: \(limit)/s } }
+      load: [{ from: a, arrivals: { poisson: \(load)/s }, keys: { count: 100000 } }]
 
-      """,
-      [
-        "federation.lagShare, where: { kind: copyWriteLimit }, above: 90%": .met,
-        "overload.duration, above: 4s": .met,
-      ])
+      """
+    }
+    let share = "federation.lagShare, where: { kind: copyWriteLimit }"
+    let lastsToTheEnd = "overload.duration, above: 4s"
+    let overloads: [(String, Int)] = [
+      ("peerWatch", 10), ("peerWatch", 100), ("naiveMirror, mirrorBeside: source", 10),
+    ]
+    for (strategy, limit) in overloads {
+      try check(
+        scenario(strategy, limit: limit, load: limit + 50),
+        ["\(share), above: 90%": .met, lastsToTheEnd: .met])
+    }
+    try check(scenario("snapshotDiff, listEvery: 1s", limit: 30, load: 60), [lastsToTheEnd: .met])
+    // The bucket overflows during each slow commit, so the limit is not the bottleneck.
+    let slowDisk = "faults: [{ at: 2s, kind: slowDisk, target: b, extra: 3s }]\n"
+    let slowed = scenario("peerWatch", limit: 30, load: 20).replacing(
+      "warmup: 10s", with: "warmup: 1s")
+    let run = try outcome(slowed + slowDisk, expecting: [])
+    XCTAssertFalse(try ScreenRules.check([run]).contains("rate limit"))
   }
 
   private func checkOverload(of strategy: String) throws {

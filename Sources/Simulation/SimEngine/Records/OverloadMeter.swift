@@ -51,6 +51,11 @@ public struct OverloadMeter: Sendable {
     worst = (start.time, length, offered, max(0, offered - growth), bottleneck)
   }
 
+  /// Takes a sample in a pause between two rounds of work, which does not end an overload.
+  package mutating func sampleBetweenRounds(_ totals: Totals) {
+    sample(totals, bottleneck: isOverloaded ? worst?.bottleneck : nil)
+  }
+
   /// Adds the rates and the period of the worst overload, if there was one.
   public func addMetrics(cluster: String, to records: inout RunRecords) {
     guard let worst else { return }

@@ -252,6 +252,12 @@ struct LagDiagnosis: Sendable {
   ) -> LagCause? {
     let now = engine.now
     let stall = stallCause(of: ClusterConnection(.watch, from: to, to: from), transport, engine)
+    let exhaustedLimit: LagCause? =
+      switch transport.agents[to].exhaustedLimit(of: from) {
+      case .writeLimit: .copyWriteLimit
+      case .exportLimit: .exportLimit
+      default: nil
+      }
     switch transport.agents[to].mirrorBlocker(of: from) {
     case .writeLimit: return .copyWriteLimit
     case .exportLimit: return .exportLimit
@@ -269,6 +275,7 @@ struct LagDiagnosis: Sendable {
     case _ where stall != nil: return stall
     case _ where isCongested(from: from, to: to, engine): return .link
     case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
+    case _ where exhaustedLimit != nil: return exhaustedLimit
     case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
     // Copies also pile up behind a slow commit, which a larger batch would not shorten.
     case .batchLimit where hasSlowDisk(to, engine), .copyWorkers where hasSlowDisk(to, engine):

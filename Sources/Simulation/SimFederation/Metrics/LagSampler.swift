@@ -132,7 +132,12 @@ public struct LagSampler: Sendable {
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
     let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
-    overload.sample(totals, bottleneck: isLimit && hasOutage == hadOutage ? cause?.rawValue : nil)
+    let isSteady = hasOutage == hadOutage
+    if diagnosis.setup.strategy.carrier == .list, cause != nil, !isLimit, isSteady {
+      overload.sampleBetweenRounds(totals)
+    } else {
+      overload.sample(totals, bottleneck: isLimit && isSteady ? cause?.rawValue : nil)
+    }
     hadOutage = hasOutage
   }
 
