@@ -158,6 +158,12 @@ public struct Connection: Sendable {
     }
   }
 
+  mutating func recordSkipped(_ count: Int, on path: PathID, at now: SimTime) {
+    for index in senders.indices where senders[index].flow.paths.out == path {
+      senders[index].recordSkipped(count, at: now)
+    }
+  }
+
   func canHold(_ direction: ConnectionDirection) -> Bool {
     isReliable && (isOpen || isRemote && direction == .out)
   }

@@ -42,6 +42,12 @@ public struct ConnectionTable: Sendable {
     connections[Int(id.index)].sendAtOnce(bytes: bytes, direction, &network, at: now)
   }
 
+  /// Tells the connection over `path` that `count` messages of the last second were not simulated.
+  mutating func recordSkipped(_ count: Int, on path: PathID, at now: SimTime) {
+    guard count > 0 else { return }
+    for index in connections.indices { connections[index].recordSkipped(count, on: path, at: now) }
+  }
+
   /// Leaves a message with its connection, which must be able to hold it.
   mutating func hold(_ message: HeldMessage, in id: ConnectionID, at now: SimTime) {
     update(id, at: now) { connection, _, _ in connection.hold(message, at: now) }

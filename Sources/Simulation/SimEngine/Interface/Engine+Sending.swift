@@ -71,16 +71,18 @@ extension Engine {
     _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
   ) {
     guard !network.dropsEverything(path) else { return }
-    countSkipped(count, of: bytes, on: path, as: kind)
+    countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
+    network.count(packets: count, bytes: count * bytes, on: path)
     _ = network.departure(of: count * bytes, onStream: Int(path.index), readyAt: now, at: now)
   }
 
-  /// Counts `count` messages of `bytes` each as traffic of `path`, without sending them.
+  /// Counts `count` messages of the last second as traffic of `path`, without sending them.
   public mutating func countSkipped(
     _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
   ) {
     countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
     network.count(packets: count, bytes: count * bytes, on: path)
+    connections.recordSkipped(count, on: path, at: now)
   }
 
   /// Counts a message that a connection has carried. Its retransmissions do not count.

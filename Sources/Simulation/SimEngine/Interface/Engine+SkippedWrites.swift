@@ -125,8 +125,10 @@ extension Engine {
       // A follower acknowledges each fsync, and is told of the commit. If its disk is busy then,
       // the next acknowledgment answers that too.
       let disk = members[member].disk.skipped.takeCounts(at: now)
-      let rounds =
-        disk.syncs + probes(after: heartbeats / (steady.count - 1), from: leader, on: out)
+      let probes = probeCount(
+        after: heartbeats / (steady.count - 1), interval: members[leader].disk.skipped.interval,
+        roundTrip: network.medianDelay(of: out) * 2)
+      let rounds = disk.syncs + probes
       for (message, count, path) in [
         (proposal, forwarded, back), (append, total, out), (commit, rounds, out),
         (response, rounds + disk.syncsOnIdleDisk, back),
@@ -136,21 +138,22 @@ extension Engine {
     }
   }
 
-  /// Returns how many of a follower's `heartbeats` would have found a skipped write in flight on
-  /// `path`. The leader follows each of those with an empty append.
-  private func probes(after heartbeats: Int, from leader: MemberIndex, on path: PathID) -> Int {
-    guard let interval = members[leader].disk.skipped.interval else { return 0 }
-    let writes =
-      Double(2 * network.medianDelay(of: path).nanoseconds) / Double(interval.nanoseconds)
-    // The chance of no write in a round trip is exp(-writes). A series keeps libm out of the run.
-    let none = 1 / (1 + writes * (1 + writes / 2 * (1 + writes / 3)))
-    return Int((Double(heartbeats) * (1 - none)).rounded())
-  }
-
   /// Adds `count` skipped writes, each with the effect of `mutation`, to the database of the
   /// cluster that `leader` leads.
   public mutating func storeSkipped(_ mutation: Mutation, count: Int, at leader: MemberIndex) {
     groups[cluster(of: leader)].commitCount += Int64(count - 1)
     step(leader) { $0.proposeSkipped(mutation, count: count, at: $1, books: &$2, output: &$3) }
   }
+}
+
+/// Returns how many of a follower's `heartbeats` would have found a skipped write in flight, with
+/// one write in each `interval`. The leader follows each of those with an empty append.
+private func probeCount(after heartbeats: Int, interval: SimDuration?, roundTrip: SimDuration)
+  -> Int
+{
+  guard let interval else { return 0 }
+  let writes = Double(roundTrip.nanoseconds) / Double(interval.nanoseconds)
+  // The chance of no write in a round trip is exp(-writes). A series keeps libm out of the run.
+  let none = 1 / (1 + writes * (1 + writes / 2 * (1 + writes / 3)))
+  return Int((Double(heartbeats) * (1 - none)).rounded())
 }

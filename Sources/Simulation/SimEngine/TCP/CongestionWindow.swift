@@ -35,17 +35,28 @@ struct CongestionWindow: Sendable {
   /// The most packets in flight in the current period of one timeout, and in the one before.
   private var use: (current: Int, previous: Int) = (0, 0)
   private var periodEnd: SimTime = .zero
+  /// The mean and the peak of the packets in flight that are not simulated, and until when they
+  /// count.
+  private var skipped: (mean: Double, peak: Int, until: SimTime) = (0, 0, .zero)
 
   var hasMetLoss: Bool { threshold != .max }
 
   /// The largest window that the sender's recent use justifies.
   private var justified: Int {
-    let used = max(use.current, use.previous)
+    let used = max(use.current, use.previous) + skipped.peak
     return packets < threshold ? 2 * used : used + 1
   }
 
   @inline(__always) mutating func recordUse(of inFlight: Int) {
     use.current = max(use.current, inFlight)
+  }
+
+  /// Adds packets that are not simulated to the window's use. Calls with the same `end` add up.
+  mutating func recordSkippedUse(ofMean packetsInFlight: Double, until end: SimTime) {
+    let mean = packetsInFlight + (skipped.until == end ? skipped.mean : 0)
+    // The window follows the peaks, which are about two standard deviations above a Poisson mean.
+    skipped = (mean, Int(mean + 2 * mean.squareRoot()), end)
+    packets = max(packets, min(2 * skipped.peak, threshold))
   }
 
   /// Shrinks a window that has not been used, once for each `timeout` that has passed.
@@ -54,11 +65,12 @@ struct CongestionWindow: Sendable {
   }
 
   private mutating func endPeriods(of timeout: SimDuration, at now: SimTime) {
+    if skipped.until < now { skipped.peak = 0 }
     repeat {
       use = (0, use.current)
       if justified < packets, packets > Self.initial {
         threshold = max(threshold, packets * 3 / 4)
-        packets = (packets + max(use.previous, Self.initial)) / 2
+        packets = (packets + max(use.previous + skipped.peak, Self.initial)) / 2
       }
       periodEnd = periodEnd + timeout
     } while now >= periodEnd && packets > Self.initial

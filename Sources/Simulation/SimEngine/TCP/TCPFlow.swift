@@ -98,6 +98,12 @@ struct TCPFlow: Sendable {
     return sendArriving(bytes: bytes, isAcknowledged: true, &network, at: now)
   }
 
+  /// Keeps the window as open as `count` small messages of the last second would have.
+  mutating func recordSkipped(_ count: Int, at now: SimTime) {
+    let inFlight = Double(count) * Double(roundTrip.nanoseconds) / 1e9
+    window.recordSkippedUse(ofMean: inFlight, until: now + .seconds(1))
+  }
+
   /// Adds `bytes` to those that `advance` sends.
   mutating func write(bytes: Int) { written += bytes }
 

@@ -84,6 +84,8 @@ struct TCPSender<Message: Sendable>: Sendable {
     return arrival
   }
 
+  mutating func recordSkipped(_ count: Int, at now: SimTime) { flow.recordSkipped(count, at: now) }
+
   mutating func enqueue(
     _ message: Message, bytes: Int, expiresAt: SimTime = .distantFuture, at now: SimTime
   ) {
