@@ -46,6 +46,36 @@ final class InputFormatTests: XCTestCase {
     assertWarns(try imported(unit + "INTERVAL=250\n"), "wrapped or cut")
     assertWarns(try imported(unit.replacing("etcd \\", with: "etcd")), "systemd ignores")
     try checkDropIns(of: unit)
+    try checkVariablesThatAreAssignedAgain()
+  }
+
+  /// The referee is systemd.exec(5): a later assignment wins, and an empty one resets the list.
+  private func checkVariablesThatAreAssignedAgain() throws {
+    let (timeout, heartbeat) = ("groups.0.electionTimeout", "groups.0.heartbeat")
+    let header = "# /etc/systemd/system/etcd.service.d/override.conf\n[Service]\n"
+    let later = "Environment=ETCD_ELECTION_TIMEOUT=5000\n"
+    for variables in [
+      "ETCD_ELECTION_TIMEOUT=2000\nEnvironment=ETCD_HEARTBEAT_INTERVAL=200",
+      "\"ETCD_ELECTION_TIMEOUT=2000\" \\\n  'ETCD_HEARTBEAT_INTERVAL=200'",
+      "ETCD_HEARTBEAT_INTERVAL=200 ETCD_ELECTION_TIMEOUT=\"2000\"",
+    ] {
+      let unit = "[Service]\nEnvironment=\(variables)\nExecStart=/usr/bin/etcd\n"
+      for text in [unit + later, unit + header + later] {
+        let result = try imported(text)
+        try assertValues(result, [timeout: "5s", heartbeat: "200ms"])
+        XCTAssertEqual(result.warnings.filter { $0.contains("differ") || $0.contains("file:") }, [])
+      }
+      let emptied = try imported(unit + header + "Environment=\n" + later)
+      try assertValues(emptied, [timeout: "5s", heartbeat: "100ms"])
+      // The units of two machines do not override each other.
+      let twoMachines = try imported(unit + unit.replacing("2000", with: "5000"))
+      try assertValues(twoMachines, [timeout: "2s"])
+      assertWarns(twoMachines, "differ")
+    }
+    let flags = "Environment=\"ARGS=--election-timeout=2000 \\\n  --heartbeat-interval=200\"\n"
+    let replaced = "[Service]\nExecStart=/usr/bin/etcd $ARGS\n" + flags + header
+    let result = try imported(replaced + "Environment=\"ARGS=--election-timeout=5000\"\n")
+    try assertValues(result, [timeout: "5s", heartbeat: "100ms"])
   }
 
   private func checkDropIns(of unit: String) throws {

@@ -22,6 +22,11 @@ package struct PastedText {
     numbers.append(number)
   }
 
+  /// Replaces the text in `range` with spaces, and keeps its line feeds.
+  package mutating func blank(_ range: Range<Int>) {
+    for offset in range where bytes[offset] != .lineFeed { bytes[offset] = 0x20 }
+  }
+
   /// Returns the offset of the line feed at or after `offset`, or the end of the text.
   package func lineEnd(from offset: Int) -> Int { bytes.lineEnd(from: offset) }
 

@@ -27,6 +27,8 @@ struct PasteReader {
   private var nodeTable: NodeTable = NodeTable()
   private var etcdTable: EtcdTable = EtcdTable()
   var flags: ConfigurationReader = ConfigurationReader()
+  /// Whether the assignments that systemd discards have been removed from the rest of the text.
+  private var hasResolvedVariables: Bool = false
   /// The lines that were not understood, and the number of the first one.
   private var unknown: (count: Int, first: Int) = (0, 0)
 
@@ -92,6 +94,7 @@ struct PasteReader {
     let line = text.trimmed(range)
     // This is the other form of a comment in a systemd unit.
     guard !line.hasPrefix(";") else { return false }
+    if line == "[Service]" { removeDiscardedAssignments() }
     let mayBeCut = range.upperBound == text.bytes.count
     if line.hasSuffix(" \\"), text.skippingBlanks(from: range.upperBound) == text.bytes.count {
       warn("the command continues after the last line, so flags may be missing")
@@ -136,6 +139,14 @@ struct PasteReader {
       try leaveOut(line)
     }
     return false
+  }
+
+  private mutating func removeDiscardedAssignments() {
+    guard !hasResolvedVariables else { return }
+    hasResolvedVariables = true
+    for range in SystemdEnvironment.discardedAssignments(in: text, from: offset) {
+      text.blank(range)
+    }
   }
 
   /// Reads a line of a table, and returns whether it is one.
