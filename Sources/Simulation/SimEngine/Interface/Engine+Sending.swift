@@ -71,8 +71,7 @@ extension Engine {
     _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
   ) {
     guard !network.dropsEverything(path) else { return }
-    countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
-    network.count(packets: count, bytes: count * bytes, on: path)
+    countMessage(of: bytes, times: count, on: path, as: kind)
     _ = network.departure(of: count * bytes, onStream: Int(path.index), readyAt: now, at: now)
   }
 
@@ -80,16 +79,16 @@ extension Engine {
   public mutating func countSkipped(
     _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
   ) {
-    countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
-    network.count(packets: count, bytes: count * bytes, on: path)
+    countMessage(of: bytes, times: count, on: path, as: kind)
     connections.recordSkipped(count, on: path, at: now)
   }
 
   /// Counts a message that a connection has carried. Its retransmissions do not count.
-  @inline(__always) mutating func countMessage(of bytes: Int, on path: PathID, as kind: TrafficKind)
-  {
-    countTraffic(bytes: bytes, messages: 1, on: path, as: kind)
-    network.count(packets: 1, bytes: bytes, on: path)
+  @inline(__always) mutating func countMessage(
+    of bytes: Int, times count: Int = 1, on path: PathID, as kind: TrafficKind
+  ) {
+    countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
+    network.count(packets: count, bytes: count * bytes, on: path)
   }
 
   @inline(__always) mutating func countTraffic(
