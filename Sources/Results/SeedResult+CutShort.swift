@@ -83,10 +83,12 @@ extension SeedResult {
 
   /// The time in which the backlog of replication grew; nil without an overload.
   private var replicationOverload: ExpectRule.Window? {
-    let start = records(of: .overloadStart).first {
-      $0.labels[.kind].flatMap(QueueKind.init) == nil
-    }
-    return start.map { overload(at: $0.labels) }
+    records(of: .overloadStart).first(where: Self.isOfReplication).map { overload(at: $0.labels) }
+  }
+
+  /// Returns whether the bottleneck of an `overload` delays changes, as opposed to requests.
+  private static func isOfReplication(_ overload: MetricRecord) -> Bool {
+    overload.labels[.kind].flatMap(QueueKind.init) == nil
   }
 
   /// Whether replication is overloaded when the first fault begins.
@@ -97,9 +99,12 @@ extension SeedResult {
   }
 
   /// Returns whether work of this `age` is part of the backlog of an overload: it was made before
-  /// that overload ended, or the overload lasts until the last tenth of the run.
+  /// the worst overload ended, that one lasts until the last tenth of the run, or the run ends
+  /// during another.
   private func isInBacklog(age: Int64) -> Bool {
-    replicationOverload.map { $0.to >= min(endTime &- age, endTime / 10 * 9) } ?? false
+    guard let overload = replicationOverload else { return false }
+    return overload.to >= min(endTime &- age, endTime / 10 * 9)
+      || unfinished(.overloadDuration).contains(where: Self.isOfReplication)
   }
 
   /// Returns whether the pending work of `record` is stalled or falling behind, and not in flight.

@@ -59,11 +59,54 @@ final class UnfinishedWorkTests: XCTestCase {
 
   /// Almost nothing is delivered, so half of the changes of the first 10 s wait for about 10 s.
   func testTheBacklogOfAnOverloadCountsForTheLagBeforeAFault() throws {
-    for strategy in ["hubPush, hub: a", "peerWatch"] {
+    try LongRun.require()
+    for strategy in LongRun.sample(["peerWatch", "hubPush, hub: a"], first: 1) {
       try checkOverload(of: strategy)
     }
     try checkOverloadBeforeTwoFaults()
     try checkCausesOfOverloads()
+    try checkOverloadDuringAnotherClustersOutage()
+    try checkOverloadThatReturnsAtTheEnd()
+  }
+
+  /// The backlog towards b grows by 7 changes per second from start to end, whatever happens to c.
+  private func checkOverloadDuringAnotherClustersOutage() throws {
+    let text = """
+      duration: 12s
+      warmup: 0s
+      regions: [{ name: a, rtt: { b: 20ms, c: 20ms } }, { name: b, rtt: { c: 20ms } }, c]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: peerWatch, controllers: { writes: 3/s } }
+      load: [{ from: a, arrivals: { fixed: 10/s }, keys: { count: 5000 } }]
+      faults: [{ at: 4s, for: 4s, kind: partition, isolate: c }]
+      """
+    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml")
+    let run = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 1)
+    XCTAssertGreaterThan(run.value(.overloadDuration, .value).merged ?? 0, 10_000_000_000)
+    let delivered = run.value(.overloadAchieved, .value).merged ?? 0
+    XCTAssertEqual(Double(delivered), 3_000, accuracy: 600)
+  }
+
+  /// The first burst is worked off by 12 s. The second leaves changes that have waited less long.
+  private func checkOverloadThatReturnsAtTheEnd() throws {
+    func scenario(bursts: [String]) -> String {
+      let loads = bursts.map {
+        "{ from: a, during: \($0), arrivals: { fixed: 20/s }, keys: { count: 5000 } }"
+      }
+      return """
+        warmup: 0s
+        groups: [{ name: local, perRegion: 1 }]
+        federation: { strategy: peerWatch, controllers: { writes: 8/s } }
+        load: [\(loads.joined(separator: ", "))]
+
+        """
+    }
+    let (lag, duration) = ("federation.syncLag, stat: max", "overload.duration")
+    try check(
+      scenario(bursts: ["[0s, 5s]"]), ["\(lag), below: 1m": .met, "\(duration), below: 1m": .met])
+    try check(
+      scenario(bursts: ["[0s, 5s]", "[12500ms, 16s]"]),
+      ["\(lag), below: 1m": .undecided, "\(duration), below: 1m": .undecided])
   }
 
   /// A quarter of the changes are delivered, so none that is made after 4 s ever arrives.
@@ -104,7 +147,7 @@ final class UnfinishedWorkTests: XCTestCase {
     let overloads: [(String, Int)] = [
       ("peerWatch", 10), ("peerWatch", 100), ("naiveMirror, mirrorBeside: source", 10),
     ]
-    for (strategy, limit) in overloads {
+    for (strategy, limit) in LongRun.sample(overloads, first: 1) {
       try check(
         scenario(strategy, limit: limit, load: limit + 50),
         ["\(share), above: 90%": .met, lastsToTheEnd: .met])

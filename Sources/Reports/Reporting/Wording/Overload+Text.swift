@@ -20,7 +20,7 @@ extension Overload {
     let ofRequests = subject != .replication
     let growth = timeOfGrowth.map {
       let time = PlainNumber.duration($0, in: PlainNumber.commonScale(for: [$0]))
-      return "in the \(time) in which the backlog grows, "
+      return "in the \(time) in which the backlog grows most, "
     }
     return "\(name) is overloaded\(period ?? "")\(runs): \(growth ?? "")"
       + "\(Self.rateText(offered)) "

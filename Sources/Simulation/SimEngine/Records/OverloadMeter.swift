@@ -56,14 +56,17 @@ public struct OverloadMeter: Sendable {
     sample(totals, bottleneck: isOverloaded ? worst?.bottleneck : nil)
   }
 
-  /// Adds the rates and the period of the worst overload, if there was one.
+  /// Adds the rates and the period of the worst overload, if there was one. If the run ends during
+  /// an overload, that period is only a lower bound.
   public func addMetrics(cluster: String, to records: inout RunRecords) {
     guard let worst else { return }
     func rate(_ count: Int64) -> Int64 {
       Int64(clamping: Int128(count) * 1_000_000_000_000 / Int128(worst.length.nanoseconds))
     }
+    let labels = Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)])
+    if isOverloaded { records.markCutShort(.overloadDuration, labels, age: worst.length) }
     records.add(
-      Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)]),
+      labels,
       [
         .overloadOffered: rate(worst.offered), .overloadAchieved: rate(worst.completed),
         .overloadStart: worst.start.nanoseconds, .overloadDuration: worst.length.nanoseconds,

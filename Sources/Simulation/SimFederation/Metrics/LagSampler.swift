@@ -29,8 +29,11 @@ public struct LagSampler: Sendable {
   /// The same by place and phase; nil in a run that nothing disturbs.
   private var backlogs: ByRunPart<[Backlog: Int64]>?
   private var overload = OverloadMeter()
-  /// Whether the last sample found copies that a cluster lacked because of an outage.
-  private var hadOutage: Bool = false
+  /// The backlog at the last sample, and whether it left out what clusters lacked due to an outage.
+  private var latest: (backlog: Int, hasOutage: Bool) = (0, false)
+  /// The sum of the backlog's changes between samples, except where an outage began or ended. The
+  /// backlog jumps there, because it then covers other clusters.
+  private var growth: Int = 0
   /// Whether the hub's workers have been busy without a break since a cluster was unreachable.
   private var areWorkersHeldByOutage: Bool = false
 
@@ -113,9 +116,11 @@ public struct LagSampler: Sendable {
     for (cause, count) in ranked { waiting[cause, default: 0] += count }
     let hasOutage = ranked.contains { $0.key.isOutage }
     let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
+    if hasOutage == latest.hasOutage { growth += backlog - latest.backlog }
+    latest = (backlog, hasOutage)
     let made = Int64(ledger.committedCount)
     sampleOverload(
-      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(backlog)),
+      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(growth)),
       causes: ranked.map(\.key), transport, engine)
     return waits
   }
@@ -127,18 +132,16 @@ public struct LagSampler: Sendable {
   ) {
     // The backlog of a lost cluster is not an overload. Neither are workers that wait for it, which
     // they do until their calls time out.
-    let (cause, hasOutage) = (causes.first { !$0.isOutage }, causes.contains(where: \.isOutage))
+    let cause = causes.first { !$0.isOutage }
     areWorkersHeldByOutage =
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
     let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
-    let isSteady = hasOutage == hadOutage
-    if diagnosis.setup.strategy.carrier == .list, cause != nil, !isLimit, isSteady {
+    if diagnosis.setup.strategy.carrier == .list, cause != nil, !isLimit {
       overload.sampleBetweenRounds(totals)
     } else {
-      overload.sample(totals, bottleneck: isLimit && isSteady ? cause?.rawValue : nil)
+      overload.sample(totals, bottleneck: isLimit ? cause?.rawValue : nil)
     }
-    hadOutage = hasOutage
   }
 
   /// Returns the number of missing versions that the mirror of each link has passed over, and so
