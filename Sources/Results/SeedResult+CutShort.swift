@@ -99,8 +99,8 @@ extension SeedResult {
   }
 
   /// Returns whether work of this `age` is part of the backlog of an overload: it was made before
-  /// the worst overload ended, that one lasts until the last tenth of the run, or the run ends
-  /// during another.
+  /// the worst overload ended, that one lasts until the last tenth of the run, or the end of the
+  /// run has cut another short.
   private func isInBacklog(age: Int64) -> Bool {
     guard let overload = replicationOverload else { return false }
     return overload.to >= min(endTime &- age, endTime / 10 * 9)

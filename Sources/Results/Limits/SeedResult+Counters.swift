@@ -22,6 +22,10 @@ extension SeedResult {
     if Metric.ofConcurrentUpdates.contains(metric) {
       return !records(.operationsOffered, filter: place, window: nil).isEmpty
     }
+    // Early releases recorded only the rates of an overload.
+    if metric == .overloadDuration {
+      return records(.overloadOffered, filter: place, window: nil).isEmpty
+    }
     let family = metric.rawValue.prefix { $0 != "." } + "."
     return records.contains {
       $0.window == window && $0.metric.rawValue.hasPrefix(family) && $0.labels.matches(place)
@@ -34,10 +38,10 @@ extension Metric {
     .lostUpdates, .lostUpdateRatio, .updateConflicts,
   ]
 
-  /// Whether the metric adds up events or bytes. A loss of data is not zero but unknown if a run
-  /// has no value for it.
+  /// Whether the metric adds up events, bytes or the time of an overload. A loss of data is not
+  /// zero but unknown if a run has no value for it.
   fileprivate var isCounter: Bool {
-    if Self.ofConcurrentUpdates.contains(self) { return true }
+    if Self.ofConcurrentUpdates.contains(self) || self == .overloadDuration { return true }
     guard entry.kind == .scalar, case .sum = entry.aggregation, !isLossOfData else { return false }
     return entry.unit == .count || entry.unit == .bytes
   }

@@ -67,6 +67,22 @@ final class UnfinishedWorkTests: XCTestCase {
     try checkCausesOfOverloads()
     try checkOverloadDuringAnotherClustersOutage()
     try checkOverloadThatReturnsAtTheEnd()
+    if LongRun.isFull { try checkOverloadsOfGossip() }
+  }
+
+  /// A full exchange delivers everything once a minute, so no overload lasts longer.
+  private func checkOverloadsOfGossip() throws {
+    let text = """
+      duration: 130s
+      regions: [{ name: a, rtt: { b: 20ms } }, b]
+      groups: [{ name: local, perRegion: 1 }]
+      federation: { strategy: gossip }
+      load: [{ from: a, arrivals: { fixed: 20/s }, keys: { count: 100000, exist: false } }]
+      """
+    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml")
+    let run = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 1)
+    let seconds = Double(run.value(.overloadDuration, .value).merged ?? 0) / 1e9
+    XCTAssertEqual(seconds, 55, accuracy: 5.5)
   }
 
   /// The backlog towards b grows by 7 changes per second from start to end, whatever happens to c.
@@ -78,16 +94,24 @@ final class UnfinishedWorkTests: XCTestCase {
       groups: [{ name: local, perRegion: 1 }]
       federation: { strategy: peerWatch, controllers: { writes: 3/s } }
       load: [{ from: a, arrivals: { fixed: 10/s }, keys: { count: 5000 } }]
-      faults: [{ at: 4s, for: 4s, kind: partition, isolate: c }]
+
       """
-    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml")
-    let run = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: 1)
-    XCTAssertGreaterThan(run.value(.overloadDuration, .value).merged ?? 0, 10_000_000_000)
-    let delivered = run.value(.overloadAchieved, .value).merged ?? 0
-    XCTAssertEqual(Double(delivered), 3_000, accuracy: 600)
+    let faults = ["partition, isolate: c", "regionLoss, region: c"]
+    for fault in LongRun.sample(faults, first: 1) {
+      let scenario = text + "faults: [{ at: 4s, for: 4s, kind: \(fault) }]"
+      let read = ScenarioReader.read(bytes: Array(scenario.utf8), name: "a.yaml")
+      for seed: UInt64 in LongRun.sample(1...4, first: 1) {
+        let run = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated(seed: seed)
+        let duration = run.value(.overloadDuration, .value).merged ?? 0
+        XCTAssertGreaterThan(duration, 10_000_000_000, "\(fault), seed \(seed)")
+        let delivered = run.value(.overloadAchieved, .value).merged ?? 0
+        // The bucket's burst adds 0.4 per second, and so does that of an agent which restarts.
+        XCTAssertEqual(Double(delivered), 3_400, accuracy: 450, "\(fault), seed \(seed)")
+      }
+    }
   }
 
-  /// The first burst is worked off by 12 s. The second leaves changes that have waited less long.
+  /// A burst of 6 s is worked off by 12 s, and a later one leaves changes that have waited less.
   private func checkOverloadThatReturnsAtTheEnd() throws {
     func scenario(bursts: [String]) -> String {
       let loads = bursts.map {
@@ -96,16 +120,19 @@ final class UnfinishedWorkTests: XCTestCase {
       return """
         warmup: 0s
         groups: [{ name: local, perRegion: 1 }]
-        federation: { strategy: peerWatch, controllers: { writes: 8/s } }
+        federation: { strategy: peerWatch, controllers: { writes: 9/s } }
         load: [\(loads.joined(separator: ", "))]
 
         """
     }
     let (lag, duration) = ("federation.syncLag, stat: max", "overload.duration")
+    try check(scenario(bursts: ["[1s, 1500ms]"]), ["\(duration), below: 1s": .met])
     try check(
-      scenario(bursts: ["[0s, 5s]"]), ["\(lag), below: 1m": .met, "\(duration), below: 1m": .met])
+      scenario(bursts: ["[0s, 6s]"]), ["\(lag), below: 1m": .met, "\(duration), below: 1m": .met])
+    let periodic = ["[0s, 3s]", "[6s, 9s]", "[13500ms, 16s]"]
+    try check(scenario(bursts: periodic), ["\(duration), below: 1m": .met])
     try check(
-      scenario(bursts: ["[0s, 5s]", "[12500ms, 16s]"]),
+      scenario(bursts: ["[0s, 6s]", "[13s, 16s]"]),
       ["\(lag), below: 1m": .undecided, "\(duration), below: 1m": .undecided])
   }
 

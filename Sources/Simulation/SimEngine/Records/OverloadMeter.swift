@@ -23,8 +23,10 @@ public struct OverloadMeter: Sendable {
     var backlog: Int64 { offered - completed }
   }
 
-  /// The totals at the last sample that found no resource saturated.
+  /// The totals at the last sample that found no resource saturated, or the backlog worked off.
   private var start: Totals?
+  /// The largest growth of the backlog in an overload since `start`; nil if there has been none.
+  private var peak: Int64?
   /// The growth of the totals during the worst overload so far, and its bottleneck.
   private var worst:
     (start: SimTime, length: SimDuration, offered: Int64, completed: Int64, bottleneck: String)?
@@ -36,8 +38,8 @@ public struct OverloadMeter: Sendable {
 
   /// Takes a sample. `bottleneck` names the saturated resource, and is nil if there is none.
   public mutating func sample(_ totals: Totals, bottleneck: String?) {
-    guard let bottleneck, let start else {
-      (start, isOverloaded) = (totals, false)
+    guard let bottleneck, let start, !isWorkedOff(growth: totals.backlog - start.backlog) else {
+      (start, peak, isOverloaded) = (totals, nil, false)
       return
     }
     let length = totals.time - start.time
@@ -47,24 +49,36 @@ public struct OverloadMeter: Sendable {
     isOverloaded =
       length >= .seconds(1) && growth >= 10 && growth * 50 >= offered
       && Int128(growth) * Int128(length.nanoseconds) >= Int128(offered) * 250_000_000
-    guard isOverloaded, growth > worst.map({ $0.offered - $0.completed }) ?? 0 else { return }
+    guard isOverloaded else { return }
+    peak = max(peak ?? 0, growth)
+    guard growth > worst.map({ $0.offered - $0.completed }) ?? 0 else { return }
     worst = (start.time, length, offered, max(0, offered - growth), bottleneck)
   }
+
+  /// Returns whether less than a tenth of an overload's backlog is left, which ends that overload.
+  private func isWorkedOff(growth: Int64) -> Bool { peak.map { growth * 10 < $0 } ?? false }
 
   /// Takes a sample in a pause between two rounds of work, which does not end an overload.
   package mutating func sampleBetweenRounds(_ totals: Totals) {
     sample(totals, bottleneck: isOverloaded ? worst?.bottleneck : nil)
   }
 
-  /// Adds the rates and the period of the worst overload, if there was one. If the run ends during
-  /// an overload, that period is only a lower bound.
+  /// Whether the last sample is part of an overload whose course the run has not shown. Periodic
+  /// work, such as gossip's full exchange, overloads the end of a run of any length. A later
+  /// overload therefore counts as known once the run has had time for three of the worst.
+  private var isCutShort: Bool {
+    guard isOverloaded, let start, let worst else { return false }
+    return start.time == worst.start || start.time < SimTime.zero + worst.length * 3
+  }
+
+  /// Adds the rates and the period of the worst overload, if there was one.
   public func addMetrics(cluster: String, to records: inout RunRecords) {
     guard let worst else { return }
     func rate(_ count: Int64) -> Int64 {
       Int64(clamping: Int128(count) * 1_000_000_000_000 / Int128(worst.length.nanoseconds))
     }
     let labels = Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)])
-    if isOverloaded { records.markCutShort(.overloadDuration, labels, age: worst.length) }
+    if isCutShort { records.markCutShort(.overloadDuration, labels, age: worst.length) }
     records.add(
       labels,
       [

@@ -132,7 +132,9 @@ public struct LagSampler: Sendable {
   ) {
     // The backlog of a lost cluster is not an overload. Neither are workers that wait for it, which
     // they do until their calls time out.
-    let cause = causes.first { !$0.isOutage }
+    let usual = causes.first { !$0.isOutage }
+    // An overload continues on its own links while something else delays more copies on others.
+    let cause = overload.isOverloaded ? causes.first(where: \.limitsThroughput) ?? usual : usual
     areWorkersHeldByOutage =
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
