@@ -54,10 +54,11 @@ struct Vote {
     guard rule.comparison.isUpperLimit, let value, let worstCase,
       rule.comparison.holds(value, rule.limit), !rule.comparison.holds(worstCase, rule.limit)
     else { return self }
-    return Vote(
-      seed: seed,
-      reason: "it was still growing when the run ended; use a longer duration, or a fault that ends"
-    )
+    let reason =
+      rule.subject == .metric(.overloadDuration, .value)
+      ? "the run ended before the backlog of an overload was worked off; use a longer duration"
+      : "it was still growing when the run ended; use a longer duration, or a fault that ends"
+    return Vote(seed: seed, reason: reason)
   }
 
   /// Returns this vote divided by `other`, or less `other`, whose owner has the given `name`.

@@ -1,3 +1,4 @@
+import FedsimFindings
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimScorecards
@@ -125,6 +126,10 @@ final class UnfinishedWorkTests: XCTestCase {
 
         """
     }
+    let warm = scenario(bursts: ["[7s, 16s]"]).replacing("warmup: 0s", with: "warmup: 2s")
+    let late = try outcome(warm, expecting: ["overload.duration, below: 1m"])
+    XCTAssertEqual(Overload(ofChangesIn: late)?.includesWarmUpBacklog, false)
+    XCTAssertTrue(try ScreenRules.check([late]).contains("the run ended before the backlog"))
     let (lag, duration) = ("federation.syncLag, stat: max", "overload.duration")
     try check(scenario(bursts: ["[1s, 1500ms]"]), ["\(duration), below: 1s": .met])
     try check(

@@ -61,7 +61,7 @@ package struct Overload {
       outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
     let start = outcome.measurementStart(of: outcome.runs[0])
     let expected = Int128(achieved) * Int128(outcome.duration - start) / 1_000_000_000_000
-    let includesWarmUpBacklog = start > 0 && expected * 10 > Int128(counted) * 11
+    let includesWarmUpBacklog = median.start < start && expected * 10 > Int128(counted) * 11
     // The backlog of a lasting overload stops growing once requests time out.
     let isSpike =
       median.start > outcome.warmup + 2_000_000_000
