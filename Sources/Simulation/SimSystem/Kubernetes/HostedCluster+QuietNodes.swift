@@ -104,8 +104,9 @@ extension HostedCluster {
       for (index, member) in state.members.enumerated() {
         guard let turn = endpoints.firstIndex(of: member) else { continue }
         let count = (byServer[server] + (state.total + turn) % endpoints.count) / endpoints.count
-        charge(count, request + size, context.clients[load.client][member].path.out)
-        charge(count, request, context.clients[load.client][member].path.back)
+        let path = context.clients[load.client][member].path
+        charge(count, Engine.etcdRequestBytes + size, path.out)
+        charge(count, Engine.etcdRequestBytes, path.back)
         byMember[index] += count
       }
       // The renewals take their turns, so that periodic calls do not keep meeting the same member.
