@@ -83,12 +83,7 @@ extension SeedResult {
 
   /// The time in which the backlog of replication grew; nil without an overload.
   private var replicationOverload: ExpectRule.Window? {
-    records(of: .overloadStart).first(where: Self.isOfReplication).map { overload(at: $0.labels) }
-  }
-
-  /// Returns whether the bottleneck of an `overload` delays changes, as opposed to requests.
-  private static func isOfReplication(_ overload: MetricRecord) -> Bool {
-    overload.labels[.kind].flatMap(QueueKind.init) == nil
+    records(of: .overloadStart).first { !$0.isAtRequestQueue }.map { overload(at: $0.labels) }
   }
 
   /// Whether replication is overloaded when the first fault begins.
@@ -99,12 +94,11 @@ extension SeedResult {
   }
 
   /// Returns whether work of this `age` is part of the backlog of an overload: it was made before
-  /// the worst overload ended, that one lasts until the last tenth of the run, or the end of the
-  /// run has cut another short.
+  /// the worst overload ended, or the end of the run has cut an overload short.
   private func isInBacklog(age: Int64) -> Bool {
     guard let overload = replicationOverload else { return false }
-    return overload.to >= min(endTime &- age, endTime / 10 * 9)
-      || unfinished(.overloadDuration).contains(where: Self.isOfReplication)
+    return overload.to >= endTime &- age
+      || unfinished(.overloadDuration).contains { !$0.isAtRequestQueue }
   }
 
   /// Returns whether the pending work of `record` is stalled or falling behind, and not in flight.

@@ -150,9 +150,10 @@ public struct MetricRecord: Sendable {
   }
 
   /// Whether the record reports a cluster that could not keep up with its clients' requests.
-  public var isRequestOverload: Bool {
-    metric == .overloadOffered && labels[.kind].flatMap(QueueKind.init) != nil
-  }
+  public var isRequestOverload: Bool { metric == .overloadOffered && isAtRequestQueue }
+
+  /// Whether the bottleneck that the record names delays requests, as opposed to replication.
+  var isAtRequestQueue: Bool { labels[.kind].flatMap(QueueKind.init) != nil }
 }
 
 /// A metric against simulated time: one value per step, nil where nothing was sampled.

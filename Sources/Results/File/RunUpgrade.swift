@@ -18,11 +18,14 @@ struct RunUpgrade: Sendable {
   private(set) var phases: [Metric: RunPhase] = [:]
   /// Whether the run lacks `Metric.failedOfKind`, so that other metrics must tell what has failed.
   private(set) var lacksFailuresByKind: Bool = false
+  /// Whether the run's release would have recorded an overload.
+  private(set) var detectsOverload: Bool = true
 
   /// Creates the upgrade of a run that needs none.
   init() {}
 
-  init(of run: SeedResult) {
+  init(of run: SeedResult, savedBy version: String?) {
+    detectsOverload = version != "0.1.0"
     lacksFailuresByKind = run.records(of: .failedOfKind).isEmpty
     for (metric, predecessor) in Self.successors
     where run.records(of: metric).isEmpty && !run.records(of: predecessor).isEmpty {
@@ -39,7 +42,9 @@ struct RunUpgrade: Sendable {
 
 extension Outcome {
   mutating func upgradeRuns() {
-    for index in runs.indices { runs[index].upgrade = RunUpgrade(of: runs[index]) }
+    for index in runs.indices {
+      runs[index].upgrade = RunUpgrade(of: runs[index], savedBy: savedBy.version)
+    }
   }
 
   /// Returns the metric under which the runs have recorded what `metric` measures.

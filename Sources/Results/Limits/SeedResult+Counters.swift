@@ -22,9 +22,10 @@ extension SeedResult {
     if Metric.ofConcurrentUpdates.contains(metric) {
       return !records(.operationsOffered, filter: place, window: nil).isEmpty
     }
-    // Early releases recorded only the rates of an overload.
+    // Release 0.2 recorded only the rates of an overload.
     if metric == .overloadDuration {
-      return records(.overloadOffered, filter: place, window: nil).isEmpty
+      return upgrade.detectsOverload
+        && records(.overloadOffered, filter: place, window: nil).isEmpty
     }
     let family = metric.rawValue.prefix { $0 != "." } + "."
     return records.contains {

@@ -92,9 +92,7 @@ struct ExpectationTable {
       if isOfWholeRun, item.actual != nil, [.value, .max].contains(statistic),
         outcomes[0].isOngoing(metric, item.rule.filter)
       {
-        // The metric counts an unfinished rollout as at least its deadline, which is no
-        // measurement.
-        texts.actual = metric == .rolloutTime ? "unfinished" : texts.actual + ", ongoing"
+        texts.actual = Self.unfinishedText(of: metric, measured: texts.actual)
       }
     }
     let hidden = item.isLenientPass ? item.hiddenText(in: outcomes[0], isBrief: true) : nil
@@ -104,6 +102,17 @@ struct ExpectationTable {
       limit: texts.limit, value: item.actual,
       verdict: item.verdictText.short + (hidden.map { ", but \($0)" } ?? ""),
       style: item.style)
+  }
+
+  /// Returns the text for a `metric` that could still have grown when the run ended.
+  private static func unfinishedText(of metric: Metric, measured: String) -> String {
+    switch metric {
+    // The metric counts an unfinished rollout as at least its deadline, which is no measurement.
+    case .rolloutTime: "unfinished"
+    // The overload that is under way need not be the worst one, which the metric measures.
+    case .overloadDuration: measured + " so far"
+    default: measured + ", ongoing"
+    }
   }
 
   /// Returns the name of the row of `card` that measures the same, or else that of `metric`.
