@@ -91,6 +91,9 @@ extension SeedResult {
     case .minimum:
       return WeightedScalar(value: parts.map(\.value).min() ?? 0, samples: Int64(parts.count))
     case .mean(let weight): return mean(weightedBy: weight)
+    case .atHighest(let other):
+      let ranked = parts.map { (rank: weight(other, $0.labels, window), value: $0.value) }
+      return ranked.max(by: <).map { WeightedScalar(value: $0.value, samples: Int64(parts.count)) }
     case .successRate: return mean(weightedBy: .operationsOffered)
     }
   }

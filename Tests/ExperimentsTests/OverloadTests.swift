@@ -67,4 +67,23 @@ final class OverloadTests: XCTestCase {
     XCTAssertEqual(outcome.seconds(.overloadStart, .value), 8, accuracy: 0.5)
     XCTAssertEqual(outcome.seconds(.overloadDuration, .value), 3, accuracy: 0.5)
   }
+
+  /// A member applies 50 writes per second. The clusters get 100 for 3 s and 150 for 2 s.
+  func testTheOverloadsOfTwoClustersAreNotAddedUp() throws {
+    let outcome = try simulate(
+      yaml: """
+        duration: 15s
+        regions: [{ name: a, rtt: { b: 20ms } }, b]
+        groups: [{ name: local, perRegion: 1, processing: { apply: 20ms } }]
+        federation: { strategy: none }
+        load:
+          - { from: a, arrivals: { fixed: 100/s }, during: [8s, 11s] }
+          - { from: b, arrivals: { fixed: 150/s }, during: [6s, 8s] }
+        """)
+    XCTAssertEqual(outcome.labelValues(.cluster, of: .overloadDuration).count, 2)
+    XCTAssertEqual(outcome.seconds(.overloadStart, .value), 8, accuracy: 0.5)
+    XCTAssertEqual(outcome.seconds(.overloadDuration, .value), 3, accuracy: 0.5)
+    let offered = outcome.value(.overloadOffered, .value).merged ?? 0
+    XCTAssertEqual(offered, 100_000, accuracy: 5_000)
+  }
 }

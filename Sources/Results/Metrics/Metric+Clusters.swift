@@ -64,22 +64,25 @@ extension Metric {
   public static let overloadOffered = Metric(
     .scalar, "overload.offeredRate", "offered rate in overload", .rate, .neither,
     [.cluster, .kind],
-    aliases: ["offeredRate"],
+    aliases: ["offeredRate"], aggregation: .atHighest(of: .overloadDuration),
     meaning: "Requests, or federated changes, that arrived per second during the worst overload, "
       + "which is a period of at least 1 s in which a resource was saturated and the backlog grew. "
       + "The label `kind` is the bottleneck.")
   public static let overloadAchieved = Metric(
     .scalar, "overload.achievedRate", "achieved rate in overload", .rate, .higher,
-    [.cluster, .kind], aliases: ["achievedRate"],
+    [.cluster, .kind], aliases: ["achievedRate"], aggregation: .atHighest(of: .overloadDuration),
     meaning: "Requests, or federated changes, that completed per second during the worst overload, "
       + "which is a period of at least 1 s in which a resource was saturated and the backlog grew. "
       + "The label `kind` is the bottleneck.")
   public static let overloadStart: Metric = Metric(
     .scalar, "overload.start", "start of the overload", .duration, .neither, [.cluster, .kind],
+    aggregation: .atHighest(of: .overloadDuration),
     meaning: "Time from the start of the run until the worst overload began.")
   public static let overloadDuration: Metric = Metric(
     .scalar, "overload.duration", "length of the overload", .duration, .lower, [.cluster, .kind],
-    meaning: "Time for which the backlog grew during the worst overload.")
+    aggregation: .maximum,
+    meaning: "Time for which the backlog grew during the worst overload. Without a cluster "
+      + "filter, the overload metrics describe the longest one.")
   public static let databaseSize = Metric(
     .scalar, "store.size", "database size", .bytes, .lower, [.cluster], aliases: ["size"],
     meaning: "Size of the largest member database in an etcd cluster at the end of the run.")

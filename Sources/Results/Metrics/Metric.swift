@@ -136,6 +136,8 @@ extension Metric {
     case sum, maximum, minimum
     /// The mean, with each record weighted by the value or sample count of the metric `weight`.
     case mean(weight: Metric?)
+    /// The value of the record whose labels have the highest value of another metric.
+    case atHighest(of: Metric)
     /// The successful requests divided by the offered requests.
     case successRate
   }
