@@ -27,6 +27,8 @@ public struct OverloadMeter: Sendable {
   private var start: Totals?
   /// The largest growth of the backlog in an overload since `start`; nil if there has been none.
   private var peak: Int64?
+  /// The number of overloads that have ended.
+  private var endedCount: Int = 0
   /// The growth of the totals during the worst overload so far, and its bottleneck.
   private var worst:
     (start: SimTime, length: SimDuration, offered: Int64, completed: Int64, bottleneck: String)?
@@ -39,6 +41,7 @@ public struct OverloadMeter: Sendable {
   /// Takes a sample. `bottleneck` names the saturated resource, and is nil if there is none.
   public mutating func sample(_ totals: Totals, bottleneck: String?) {
     guard let bottleneck, let start, !isWorkedOff(growth: totals.backlog - start.backlog) else {
+      if peak != nil { endedCount += 1 }
       (start, peak, isOverloaded) = (totals, nil, false)
       return
     }
@@ -65,10 +68,10 @@ public struct OverloadMeter: Sendable {
 
   /// Whether the last sample is part of an overload whose course the run has not shown. Periodic
   /// work, such as gossip's full exchange, overloads the end of a run of any length. A later
-  /// overload therefore counts as known once the run has had time for three of the worst.
+  /// overload therefore counts as known if two others have come and gone.
   private var isCutShort: Bool {
     guard isOverloaded, let start, let worst else { return false }
-    return start.time == worst.start || start.time < SimTime.zero + worst.length * 3
+    return start.time == worst.start || endedCount < 2
   }
 
   /// Adds the rates and the period of the worst overload, if there was one.
