@@ -56,7 +56,7 @@ extension SeedResult {
     let labels = clients.with(kind: latency.rawValue)
     let isWholeRun = phase == nil || phase == .normal && disturbances.isEmpty
     // The backlog of an overloaded cluster counts as failed, as it does in `Metric.okRatio`.
-    if isWholeRun, records.contains(where: \.isRequestOverload),
+    if isWholeRun, endsWithRequestBacklog,
       let backlog = histogram(.inFlight, filter: labels),
       ![.apiWrite, .apiRead, .kubectlApply, .callLatency].contains(latency)
     {

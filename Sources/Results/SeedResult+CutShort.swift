@@ -4,7 +4,7 @@ import FedsimStatistics
 // lower bound, and must not satisfy an upper limit.
 extension SeedResult {
   /// The age in nanoseconds up to which continuous work is never stalled.
-  private static let leastStall: Int64 = 1_000_000_000
+  package static let leastStall: Int64 = 1_000_000_000
 
   /// Returns the records of what had not ended with the run, without the work that is ordinarily
   /// in flight. A record matches `filter` unless one of its labels has another value.
@@ -71,6 +71,13 @@ extension SeedResult {
     let leastAge = endTime &- firstFault
     let oldest = unfinished(metric, filter).compactMap(\.value.histogram?.max).max() ?? 0
     return oldest >= leastAge && value >= leastAge
+  }
+
+  /// Whether the requests that are pending at the end are the backlog of an overloaded cluster, and
+  /// not ordinarily in flight. Early releases did not record their ages.
+  var endsWithRequestBacklog: Bool {
+    records(of: .overloadOffered).contains(where: \.isRequestOverload)
+      && histogram(.inFlight)?.max ?? .max > Self.leastStall
   }
 
   /// Returns the unfinished work of the whole run that has the metric and labels of `record`.

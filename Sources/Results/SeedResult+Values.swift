@@ -108,7 +108,7 @@ extension SeedResult {
     }
     guard var offered = count(.operationsOffered), let succeeded = count(.operationsSucceeded)
     else { return nil }
-    if !records.contains(where: \.isRequestOverload) { offered -= count(.operationsPending) ?? 0 }
+    if !endsWithRequestBacklog { offered -= count(.operationsPending) ?? 0 }
     guard offered > 0 else { return nil }
     let share = (Int128(succeeded) * 1_000_000 + Int128(offered) / 2) / Int128(offered)
     return WeightedScalar(value: Int64(clamping: share), samples: offered)

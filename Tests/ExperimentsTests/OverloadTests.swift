@@ -86,4 +86,26 @@ final class OverloadTests: XCTestCase {
     let offered = outcome.value(.overloadOffered, .value).merged ?? 0
     XCTAssertEqual(offered, 100_000, accuracy: 5_000)
   }
+
+  /// A member applies 50 writes per second, so the backlog of 3 s of overload is gone 4 s later.
+  func testPendingRequestsAreUnsuccessfulOnlyWhileTheBacklogLasts() throws {
+    let yaml = """
+      duration: 15s
+      regions: [{ name: a, rtt: { b: 200ms } }, b]
+      groups: [{ name: etcd, members: { a: 1 }, processing: { apply: 20ms } }]
+      load:
+        - { from: a, arrivals: { fixed: 100/s }, during: [6s, 9s] }
+        - { from: b, arrivals: { fixed: 10/s } }
+      """
+    for (duration, hasBacklog) in [("15s", false), ("10s", true)] {
+      let outcome = try simulate(yaml: yaml, ["duration=\(duration)"])
+      XCTAssertTrue(outcome.hasData(.overloadOffered))
+      XCTAssertGreaterThan(outcome.sum(.operationsPending), 0)
+      XCTAssertEqual(outcome.sum(.operationsFailed), 0)
+      let reported = outcome.value(.okRatio, .value).merged ?? 0
+      let stored = outcome.runs[0].records(of: .okRatio).compactMap(\.value.scalar).min() ?? 0
+      XCTAssertEqual(reported < 1_000_000, hasBacklog, duration)
+      XCTAssertEqual(stored < 1_000_000, hasBacklog, duration)
+    }
+  }
 }

@@ -115,9 +115,9 @@ extension Metric {
     needs: [.load], hasWindows: true, aggregation: .successRate,
     row: Row(rank: 120, title: "success ratio", inSweeps: true),
     meaning: "Share of the offered requests that succeeded. Requests that are pending at the end "
-      + "of the run are left out, unless a cluster was overloaded; then they count as "
-      + "unsuccessful. The label `load` of this and of the counts of requests is recorded if an "
-      + "expectation uses it."
+      + "of the run are left out, unless a cluster was overloaded and one has waited over 1 s; "
+      + "then they count as unsuccessful. The label `load` of this and of the counts of requests "
+      + "is recorded if an expectation uses it."
   )
   public static let okRate = Metric(
     .scalar, "client.okRate", "throughput", .rate, .higher, [.region], aliases: ["okRate"],

@@ -17,7 +17,9 @@ extension ClientMetrics {
   func addMetrics(
     until end: SimTime, leaderTrouble: [ClusterID], to records: inout RunRecords
   ) {
-    let isOverloaded = records.metrics.contains(where: \.isRequestOverload)
+    let isOverloaded =
+      records.metrics.contains(where: \.isRequestOverload)
+      && loads.contains(where: \.unanswered.hasStalledWork)
     for (index, window) in windows.all.enumerated() {
       addLatencies(window: window, to: &records) { tally, metric in
         guard window == nil else { return tally.windowLatencies[index][metric] }

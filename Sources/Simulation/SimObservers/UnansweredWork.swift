@@ -13,6 +13,9 @@ struct UnansweredWork: Sendable {
   private var failures: [(series: Series, count: Int64)] = []
   private var inFlight: [(series: Series, age: SimDuration)] = []
 
+  /// Whether some of the unfinished work is too old to be ordinarily in flight.
+  var hasStalledWork: Bool { inFlight.contains { $0.age.nanoseconds > SeedResult.leastStall } }
+
   mutating func recordFailure(of latency: Metric, due: SimTime, in windows: Windows) {
     for index in windows.all.indices where windows.contain(due, index) {
       let series = Series(latency: latency, window: windows.all[index])
