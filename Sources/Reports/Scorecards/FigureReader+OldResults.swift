@@ -30,11 +30,20 @@ extension FigureReader {
     let ofReads = hasReads ? longest(.unserved, Labels([.init(.operation, "read")])) : nil
     let ofAll = hasCalls ? nil : longest(.unserved)
     guard var worst = [ofWrites, ofReads, ofAll].reduce(nil, ScoreFigure.worse) else {
-      // Results of the first release have only the longest gap.
-      return outcome.hasData(.unserved) ? nil : longest(.outage)
+      return outcome.hasData(.unserved) ? nil : longestGapAsDowntime()
     }
     worst.affectsAllRequests = [ofWrites, ofReads].allSatisfy(worst.isMatched)
     return worst
+  }
+
+  /// Returns the downtime for a result of the first release, which has only the longest gap. As in
+  /// `Metric.unserved`, a gap of less than a second is no downtime.
+  private func longestGapAsDowntime() -> ScoreFigure? {
+    guard var figure = longest(.outage) else { return nil }
+    func downtime(of gap: Int64) -> Int64 { gap < 1_000_000_000 ? 0 : gap }
+    figure.value = figure.value.map(downtime)
+    figure.bySeed = figure.bySeed.map { $0.map(downtime) }
+    return figure
   }
 }
 

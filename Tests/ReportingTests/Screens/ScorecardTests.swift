@@ -99,4 +99,14 @@ final class ScorecardTests: XCTestCase {
       }
     }
   }
+
+  /// The longest gap of the calm run is its slowest write, of 4 ms.
+  func testAResultOfTheFirstReleaseHasDowntimeOnlyIfItsLongestGapIsAnOutage() throws {
+    for (name, hasOutage) in [("calm", false), ("outage", true)] {
+      let path = "Tests/CommandLineTests/Releases/a0fafcf/saved/\(name).result.json"
+      let card = Scorecard(try ResultFile.decode(Array(Repository.text(of: path).utf8)))
+      XCTAssertEqual(try XCTUnwrap(card[.apiDowntime]?.value) > 0, hasOutage, name)
+      XCTAssertEqual(card.harms.contains(.apiDowntime), hasOutage, name)
+    }
+  }
 }
