@@ -15,6 +15,8 @@ struct OutageMeter: Sendable {
   private var activeUntil: SimTime = .zero
   /// An estimate of the median latency, which moves in small steps.
   private var typicalLatency: SimDuration = .zero
+  /// The number of successes so far.
+  private var successCount: Int64 = 0
   private(set) var longestGap: SimDuration = .zero
   /// The sum of the gaps that counted as outages.
   private(set) var downtime: SimDuration = .zero
@@ -96,9 +98,22 @@ struct OutageMeter: Sendable {
     if typicalLatency == .zero { typicalLatency = latency }
     endGap(at: time, isAnswered: true)
     lastSuccess = time
+    successCount += 1
+    moveTypicalLatency(towards: latency)
+  }
+
+  private mutating func moveTypicalLatency(towards latency: SimDuration) {
     guard latency != typicalLatency else { return }
     let step = SimDuration(nanoseconds: typicalLatency.nanoseconds / 32 + 1)
-    typicalLatency = latency > typicalLatency ? typicalLatency + step : typicalLatency - step
+    if latency > typicalLatency {
+      typicalLatency += step
+    } else if successCount < 32 {
+      // The first answers may have waited for the first election, so they are forgotten quickly.
+      let largeStep = SimDuration(nanoseconds: typicalLatency.nanoseconds / successCount)
+      typicalLatency = max(latency, typicalLatency - largeStep)
+    } else {
+      typicalLatency = typicalLatency - step
+    }
   }
 
   /// Ends the current gap because the run is over.

@@ -1,0 +1,26 @@
+import FedsimResults
+import FedsimSimulationSupport
+import FedsimTestSupport
+import XCTest
+
+/// The first requests wait for the first election, which must not make later outages seem normal.
+final class EarlyOutageTests: XCTestCase {
+  func testAGapOfOverASecondIsDowntimeAlsoAfterFewRequests() throws {
+    let yaml = """
+      duration: 9s
+      regions: [site]
+      groups: [{ name: etcd, members: { site: 3 } }]
+      load: [{ from: site, arrivals: { fixed: 4/s } }]
+      faults: [{ at: 5s, for: 2s, kind: crash, target: leader }]
+      """
+    var outageCount = 0
+    for seed: UInt64 in 1...6 {
+      let run = try simulate(yaml: yaml, seed: seed).runs[0]
+      let gap = try XCTUnwrap(run.number(.outage))
+      guard gap >= 1_000_000_000 else { continue }
+      outageCount += 1
+      XCTAssertEqual(run.number(.unserved), gap, "seed \(seed)")
+    }
+    XCTAssertGreaterThan(outageCount, 2)
+  }
+}
