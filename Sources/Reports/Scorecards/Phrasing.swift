@@ -59,6 +59,8 @@ package struct Phrasing: Sendable {
       place = " from \(source.trimmingPrefix(prefix)) to \(target)"
     }
     guard let cluster = figure.filter[.cluster], !outcome.hasData(.nodesTotal) else { return }
+    // If each region has its own cluster, a figure of all regions is not that of one cluster.
+    if figure.isEverywhere, outcome.hasClientsInOneRegion(cluster: cluster) { return }
     if figure.metric == .operationsFailed { origin += " to the cluster \(cluster)" }
     (place, worstPlace) = (
       "\(place) in the cluster \(cluster)", "\(worstPlace) in the cluster \(cluster)"
@@ -100,5 +102,13 @@ package struct Phrasing: Sendable {
   /// Returns the figure followed by the singular or the plural.
   func counted(_ singular: String, _ plural: String) -> String {
     "\(value) \(figure.value == 1 ? singular : plural)"
+  }
+}
+
+extension Outcome {
+  /// Returns whether all clients of `cluster` are in the same region.
+  fileprivate func hasClientsInOneRegion(cluster: String) -> Bool {
+    let clients = wholeRunRecords(.outage).filter { $0.labels[.cluster] == cluster }
+    return Set(clients.map { $0.labels[.region] }).count == 1
   }
 }

@@ -109,4 +109,17 @@ final class ScorecardTests: XCTestCase {
       XCTAssertEqual(card.harms.contains(.apiDowntime), hasOutage, name)
     }
   }
+
+  func testAFigureOfEveryRegionNamesNoClusterOfOneRegion() throws {
+    let outcome = try simulate(
+      yaml: """
+        duration: 8s
+        regions: [{ name: a, rtt: { b: 20ms } }, b]
+        groups: [{ name: local, perRegion: 1, processing: { apply: 20ms } }]
+        load: [{ from: everywhere, arrivals: { fixed: 10/s } }]
+        """)
+    let verdict = ReportSummary([outcome]).verdict().sentences.joined(separator: " ")
+    XCTAssertTrue(verdict.contains("in every region"), verdict)
+    XCTAssertFalse(verdict.contains("in the cluster"), verdict)
+  }
 }

@@ -188,4 +188,19 @@ final class UnfinishedOverloadTests: XCTestCase, LimitChecking {
       XCTAssertTrue(lag.isUnrecovered, text)
     }
   }
+
+  /// The cluster in a waits longer in all, but that in b falls behind faster.
+  func testAnOverloadIsBlamedOnTheMembersOfItsOwnCluster() throws {
+    try LongRun.require()
+    let text = """
+      groups: [{ name: local, perRegion: 1, processing: { apply: 20ms } }]
+      load:
+        - { from: a, arrivals: { fixed: 70/s }, during: [3s, 12s] }
+        - { from: b, arrivals: { fixed: 150/s }, during: [6s, 7500ms] }
+
+      """
+    let run = try outcome(text, expecting: [])
+    let verdict = ReportSummary([run]).verdict().sentences.joined(separator: " ")
+    XCTAssertTrue(verdict.contains(/Cluster b is overloaded[^(]* members in b /), verdict)
+  }
 }

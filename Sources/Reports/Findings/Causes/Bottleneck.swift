@@ -10,14 +10,17 @@ struct Bottleneck {
 
   /// Finds the queue in `scope` with the largest total wait, among those that pass `isWanted`, have
   /// a mean wait of at least `minWait` ns, and were backed up for at least `lasting` ns per run.
+  /// Unless `homes` is empty, the queue must have an end in one of those regions.
   init?(
     in outcome: Outcome, _ scope: CauseScope, waitingAtLeast minWait: Int64,
-    lasting: Int64 = 500_000_000, where isWanted: (QueueKind) -> Bool = { _ in true }
+    lasting: Int64 = 500_000_000, touching homes: [String] = [],
+    where isWanted: (QueueKind) -> Bool = { _ in true }
   ) {
     // Queues are sampled every 100 ms.
     let leastSamples = lasting / 100_000_000 * Int64(outcome.runs.count)
     var queues = Self.queues(in: outcome, scope).filter {
       $0.waits.count >= leastSamples && $0.waits.mean >= minWait && isWanted($0.kind)
+        && (homes.isEmpty || $0.ends.contains(where: homes.contains))
     }
     let slowLinks = queues.filter { $0.kind == .linkDelay }.map { $0.ends.sorted() }.distinct
     // TCP's window fills because the round trip has grown.

@@ -49,12 +49,14 @@ package struct Overload {
     let queues: [QueueKind] =
       kind == LagCause.link.rawValue
       ? [.bandwidth, .window, .slowStart, .packetLoss] : [named].compactMap(\.self)
+    let cluster = outcome.clusters.count == 1 ? nil : median.labels[.cluster] ?? ""
+    let homes = ofRequests ? outcome.memberRegions(ofCluster: cluster) : []
     let longest = Bottleneck(
-      in: outcome, .wholeRun, waitingAtLeast: 0, lasting: 0, where: queues.contains)
+      in: outcome, .wholeRun, waitingAtLeast: 0, lasting: 0, touching: homes, where: queues.contains
+    )
     let general = named?.cause(in: outcome) ?? LagCause(rawValue: kind)?.cause(in: outcome)
     guard let cause = longest?.cause ?? general else { return nil }
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
-    let cluster = outcome.clusters.count == 1 ? nil : median.labels[.cluster] ?? ""
     (subject, runCount) = (ofRequests ? .requests(cluster: cluster) : .replication, found.count)
     // The backlog of the warm-up is served first, and the totals of a report leave it out.
     let counted =
@@ -91,5 +93,13 @@ package struct Overload {
       )
     }
     return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
+  }
+}
+
+extension Outcome {
+  /// Returns the regions of the members of the cluster with this `name`, without their provider.
+  fileprivate func memberRegions(ofCluster name: String?) -> [String] {
+    let members = clusters.first { $0.name == name }?.members ?? []
+    return members.compactMap(regionIndex(ofMember:)).map { withoutProvider(regions[$0]) }
   }
 }
