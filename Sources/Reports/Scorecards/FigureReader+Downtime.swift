@@ -57,9 +57,10 @@ extension FigureReader {
     guard regions.count > 1 else { return }
     let lost = card.lostClusters
     func count(_ source: Metric, _ filter: Labels) -> ScoreFigure? {
-      computed(metric) { run in
+      let least = source == .outage ? Self.shortestOutage : 1
+      return computed(metric) { run in
         let outages = run.records(of: source).filter {
-          $0.labels.matches(filter) && $0.value.scalar ?? 0 > 0
+          $0.labels.matches(filter) && $0.value.scalar ?? 0 >= least
             && !lost.contains($0.labels[.cluster] ?? "")
         }
         return Int64(regions.count { region in outages.contains { $0.labels.matches(region) } })

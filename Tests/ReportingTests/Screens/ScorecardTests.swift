@@ -104,7 +104,10 @@ final class ScorecardTests: XCTestCase {
   func testAResultOfTheFirstReleaseHasDowntimeOnlyIfItsLongestGapIsAnOutage() throws {
     for (name, hasOutage) in [("calm", false), ("outage", true)] {
       let path = "Tests/CommandLineTests/Releases/a0fafcf/saved/\(name).result.json"
-      let card = Scorecard(try ResultFile.decode(Array(Repository.text(of: path).utf8)))
+      let saved = try ResultFile.decode(Array(Repository.text(of: path).utf8))
+      let card = Scorecard(saved)
+      XCTAssertEqual(card[.regionsDown]?.value, hasOutage ? 2 : 0, name)
+      XCTAssertEqual(StoryChart.successes(in: saved.runs[0], ofCalls: false).isEmpty, hasOutage)
       XCTAssertEqual(try XCTUnwrap(card[.apiDowntime]?.value) > 0, hasOutage, name)
       XCTAssertEqual(card.harms.contains(.apiDowntime), hasOutage, name)
     }

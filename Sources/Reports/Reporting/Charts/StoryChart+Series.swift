@@ -43,6 +43,8 @@ extension StoryChart {
       }
     } else if !ofCalls || all.isEmpty && commands.isEmpty {
       let regions = run.records(of: .unserved).compactMap { $0.labels[.region] }.distinct
+      // The first release did not record when its requests failed.
+      if regions.isEmpty, run.number(.operationsFailed) ?? 0 > 0 { return [] }
       let senders = regions.map { Labels(.region, $0) }.filter { run.sends(calls: ofCalls, $0) }
       let places = [Labels.none] + (regions.count > 1 ? senders : [])
       all = places.compactMap { run.chartedSeries(of: .okRatio, .value, $0) }
