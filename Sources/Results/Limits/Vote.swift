@@ -54,11 +54,18 @@ struct Vote {
     guard rule.comparison.isUpperLimit, let value, let worstCase,
       rule.comparison.holds(value, rule.limit), !rule.comparison.holds(worstCase, rule.limit)
     else { return self }
-    let reason =
-      rule.subject == .metric(.overloadDuration, .value)
-      ? "the run ended before the backlog of an overload was worked off; use a longer duration"
-      : "it was still growing when the run ended; use a longer duration, or a fault that ends"
-    return Vote(seed: seed, reason: reason)
+    return Vote(seed: seed, reason: Self.reasonForCutShort(rule.subject))
+  }
+
+  /// The value so far can be that of an earlier overload or lag, which has not been growing.
+  private static func reasonForCutShort(_ subject: ExpectRule.Subject) -> String {
+    let remedy = "use a longer duration, or a fault that ends"
+    return switch subject {
+    case .metric(.overloadDuration, _):
+      "the run ended before the backlog of an overload was worked off; use a longer duration"
+    case .metric(.syncLag, _): "changes were still waiting when the run ended; \(remedy)"
+    default: "it was still growing when the run ended; \(remedy)"
+    }
   }
 
   /// Returns this vote divided by `other`, or less `other`, whose owner has the given `name`.

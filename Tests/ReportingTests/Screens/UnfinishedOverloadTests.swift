@@ -100,6 +100,7 @@ final class UnfinishedOverloadTests: XCTestCase, LimitChecking {
     XCTAssertEqual(Judgement(run).items.map(\.verdict), [.undecided, .undecided])
     let screen = try ScreenRules.check([run])
     XCTAssertTrue(screen.contains(/\d s so far +< 60 s +OPEN/), screen)
+    XCTAssertTrue(screen.contains("changes were still waiting"), screen)
     // One earlier overload does not make this one periodic, however long ago it was.
     let muchLater = design(bursts: ["[0s, 6s]", "[36s, 40s]"])
     try check(
