@@ -202,6 +202,7 @@ final class UnfinishedOverloadTests: XCTestCase, LimitChecking {
       """
     let run = try outcome(text, expecting: [])
     let verdict = ReportSummary([run]).verdict().sentences.joined(separator: " ")
-    XCTAssertTrue(verdict.contains(/Cluster b is overloaded[^(]* members in b /), verdict)
+    XCTAssertTrue(verdict.contains("Cluster b is overloaded"), verdict)
+    XCTAssertTrue(verdict.contains("is the apply loop of the etcd members in b"), verdict)
   }
 }
