@@ -23,4 +23,19 @@ final class EarlyOutageTests: XCTestCase {
     }
     XCTAssertGreaterThan(outageCount, 2)
   }
+
+  /// The first election takes up to 10 s, which leaves time for only a few requests.
+  func testAnOutageSoonAfterASlowFirstElectionIsDowntime() throws {
+    let yaml = """
+      duration: 17s
+      regions: [site]
+      groups: [{ name: etcd, members: { site: 3 }, heartbeat: 500ms, electionTimeout: 5s }]
+      load: [{ from: site, timeout: 20s, arrivals: { fixed: 1/s } }]
+      faults: [{ at: 12s, for: 2500ms, kind: pause, target: site }]
+      """
+    for seed: UInt64 in 1...4 {
+      let run = try simulate(yaml: yaml, seed: seed).runs[0]
+      XCTAssertGreaterThan(run.number(.unserved) ?? 0, 1_500_000_000, "seed \(seed)")
+    }
+  }
 }

@@ -15,8 +15,9 @@ struct OutageMeter: Sendable {
   private var activeUntil: SimTime = .zero
   /// An estimate of the median latency, which moves in small steps.
   private var typicalLatency: SimDuration = .zero
-  /// The number of successes so far.
-  private var successCount: Int64 = 0
+  /// The time of the first success, until a request that was sent after it has succeeded too. The
+  /// earlier requests may have waited for the first election, so their latency is not typical.
+  private var endOfStartUp: SimTime?
   private(set) var longestGap: SimDuration = .zero
   /// The sum of the gaps that counted as outages.
   private(set) var downtime: SimDuration = .zero
@@ -95,25 +96,15 @@ struct OutageMeter: Sendable {
   }
 
   mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
-    if typicalLatency == .zero { typicalLatency = latency }
+    if typicalLatency == .zero { (typicalLatency, endOfStartUp) = (latency, time) }
     endGap(at: time, isAnswered: true)
     lastSuccess = time
-    successCount += 1
-    moveTypicalLatency(towards: latency)
-  }
-
-  private mutating func moveTypicalLatency(towards latency: SimDuration) {
+    if let end = endOfStartUp, time - end >= latency {
+      (typicalLatency, endOfStartUp) = (min(typicalLatency, latency), nil)
+    }
     guard latency != typicalLatency else { return }
     let step = SimDuration(nanoseconds: typicalLatency.nanoseconds / 32 + 1)
-    if latency > typicalLatency {
-      typicalLatency += step
-    } else if successCount < 32 {
-      // The first answers may have waited for the first election, so they are forgotten quickly.
-      let largeStep = SimDuration(nanoseconds: typicalLatency.nanoseconds / successCount)
-      typicalLatency = max(latency, typicalLatency - largeStep)
-    } else {
-      typicalLatency = typicalLatency - step
-    }
+    typicalLatency = latency > typicalLatency ? typicalLatency + step : typicalLatency - step
   }
 
   /// Ends the current gap because the run is over.
