@@ -190,19 +190,26 @@ final class UnfinishedOverloadTests: XCTestCase, LimitChecking {
     }
   }
 
-  /// The cluster in a waits longer in all, but that in b falls behind faster.
+  /// The cluster in a waits longer in all, but that in b falls further behind.
   func testAnOverloadIsBlamedOnTheMembersOfItsOwnCluster() throws {
     try LongRun.require()
     let text = """
       groups: [{ name: local, perRegion: 1, processing: { apply: 20ms } }]
       load:
-        - { from: a, arrivals: { fixed: 70/s }, during: [3s, 12s] }
-        - { from: b, arrivals: { fixed: 150/s }, during: [6s, 7500ms] }
+        - { from: a, arrivals: { fixed: 65/s }, during: [3s, 14s] }
+        - { from: b, arrivals: { fixed: 300/s }, during: [14s, 16s] }
 
       """
-    let run = try outcome(text, expecting: [])
-    let verdict = ReportSummary([run]).verdict().sentences.joined(separator: " ")
-    XCTAssertTrue(verdict.contains("Cluster b is overloaded"), verdict)
-    XCTAssertTrue(verdict.contains("is the apply loop of the etcd members in b"), verdict)
+    let overload = try XCTUnwrap(Overload(ofRequestsIn: try outcome(text, expecting: [])))
+    XCTAssertEqual(overload.subject, .requests(cluster: "b"))
+    guard case .queue(.apply, let place) = overload.cause.detail else {
+      return XCTFail("The cause is \(overload.cause)")
+    }
+    XCTAssertEqual(place.ends, ["b"])
+    // A burst of 1.2 s leaves a smaller backlog than a's, although its rate is higher.
+    let brief = text.replacing("300/s }, during: [14s, 16s]", with: "120/s }, during: [6s, 7200ms]")
+    let other = try outcome(brief, expecting: [])
+    XCTAssertEqual(other.labelValues(.cluster, of: .overloadOffered).count, 2)
+    XCTAssertEqual(Overload(ofRequestsIn: other)?.subject, .requests(cluster: "a"))
   }
 }

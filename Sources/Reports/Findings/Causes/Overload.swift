@@ -78,7 +78,7 @@ package struct Overload {
     labels: Labels, offered: Int64, achieved: Int64, start: Int64, length: Int64
   )
 
-  /// Returns the overload of `run` with the largest difference between its rates; nil for none.
+  /// Returns the overload of `run` whose backlog grew most; nil for none.
   private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> OverloadRates? {
     let offered = run.records.filter {
       $0.metric == .overloadOffered && $0.isRequestOverload == ofRequests
@@ -92,7 +92,11 @@ package struct Overload {
         value(.overloadDuration)
       )
     }
-    return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
+    // Release 0.2 did not record the length.
+    func backlog(of overload: OverloadRates) -> Int128 {
+      Int128(overload.offered &- overload.achieved) * Int128(max(1, overload.length))
+    }
+    return rates.max { backlog(of: $0) < backlog(of: $1) }
   }
 }
 
