@@ -57,7 +57,7 @@ struct Vote {
     return Vote(seed: seed, reason: Self.reasonForCutShort(rule.subject))
   }
 
-  /// The value so far can be that of an earlier overload or lag, which has not been growing.
+  /// Returns why a limit is undecided. A lag or an overload may have had its maximum earlier.
   private static func reasonForCutShort(_ subject: ExpectRule.Subject) -> String {
     let remedy = "use a longer duration, or a fault that ends"
     return switch subject {

@@ -109,7 +109,7 @@ struct ExpectationTable {
     switch metric {
     // The metric counts an unfinished rollout as at least its deadline, which is no measurement.
     case .rolloutTime: "unfinished"
-    // The overload that is under way need not be the worst one, which the metric measures.
+    // The metric measures the worst overload, but the one in progress may be a later one.
     case .overloadDuration: measured + " so far"
     default: measured + ", ongoing"
     }
