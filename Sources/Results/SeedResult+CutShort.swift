@@ -3,8 +3,10 @@ import FedsimStatistics
 // A run can end in the middle of an outage, a catch-up or a rollout. The time so far is then only a
 // lower bound, and must not satisfy an upper limit.
 extension SeedResult {
+  /// The shortest gap between successes that counts as downtime, in nanoseconds.
+  package static let shortestOutage: Int64 = 1_000_000_000
   /// The age in nanoseconds up to which continuous work is never stalled.
-  package static let leastStall: Int64 = 1_000_000_000
+  package static let leastStall: Int64 = shortestOutage
 
   /// Returns the records of what had not ended with the run, without the work that is ordinarily
   /// in flight. A record matches `filter` unless one of its labels has another value.
@@ -75,7 +77,7 @@ extension SeedResult {
 
   /// Whether the requests that are pending at the end are the backlog of an overloaded cluster, and
   /// not ordinarily in flight. Early releases did not record their ages.
-  var endsWithRequestBacklog: Bool {
+  package var endsWithRequestBacklog: Bool {
     records(of: .overloadOffered).contains(where: \.isRequestOverload)
       && histogram(.inFlight)?.max ?? .max > Self.leastStall
   }

@@ -38,4 +38,24 @@ final class EarlyOutageTests: XCTestCase {
       XCTAssertGreaterThan(run.number(.unserved) ?? 0, 1_500_000_000, "seed \(seed)")
     }
   }
+
+  /// The pause holds up the second request, or the very first one.
+  func testAPauseIsDowntimeBeforeAnyOrdinaryRequestHasEnded() throws {
+    for load in ["arrivals: { fixed: 1/s }", "arrivals: { fixed: 2/s }, during: [2500ms, 8s]"] {
+      let yaml = """
+        duration: 8s
+        regions: [site]
+        groups: [{ name: etcd, members: { site: 3 } }]
+        load: [{ from: site, \(load) }]
+        faults: [{ at: 2s, for: 3s, kind: pause, target: site }]
+        """
+      for seed: UInt64 in 1...10 {
+        let run = try simulate(yaml: yaml, seed: seed).runs[0]
+        let gap = try XCTUnwrap(run.number(.outage))
+        XCTAssertGreaterThan(gap, 1_900_000_000, "\(load), seed \(seed)")
+        XCTAssertEqual(run.number(.unserved), gap, "\(load), seed \(seed)")
+        XCTAssertEqual(run.number(.kindDowntime), gap, "\(load), seed \(seed)")
+      }
+    }
+  }
 }

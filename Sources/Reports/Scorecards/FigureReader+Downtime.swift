@@ -57,7 +57,7 @@ extension FigureReader {
     guard regions.count > 1 else { return }
     let lost = card.lostClusters
     func count(_ source: Metric, _ filter: Labels) -> ScoreFigure? {
-      let least = source == .outage ? Self.shortestOutage : 1
+      let least = source == .outage ? SeedResult.shortestOutage : 1
       return computed(metric) { run in
         let outages = run.records(of: source).filter {
           $0.labels.matches(filter) && $0.value.scalar ?? 0 >= least

@@ -3,9 +3,6 @@ import FedsimResults
 // Results before 0.8 pool all faults, and all kinds of reads and of writes. They lack what today's
 // rules need, and are judged as they were when they were saved.
 extension FigureReader {
-  /// The nanoseconds from which a longest gap is downtime, as in `Metric.unserved`.
-  static let shortestOutage: Int64 = 1_000_000_000
-
   /// The regions whose cluster had no leader for 5 s in some run of such a result, with that time.
   var leaderlessRegions: [(name: String, downtime: Int64)] {
     outcome.runs.filter(\.periods.isEmpty).flatMap { $0.records(of: .leaderless) }.compactMap {
@@ -42,7 +39,7 @@ extension FigureReader {
   /// Returns the downtime for a result of the first release, which has only the longest gap.
   private func longestGapAsDowntime() -> ScoreFigure? {
     guard var figure = longest(.outage) else { return nil }
-    func downtime(of gap: Int64) -> Int64 { gap < Self.shortestOutage ? 0 : gap }
+    func downtime(of gap: Int64) -> Int64 { gap < SeedResult.shortestOutage ? 0 : gap }
     figure.value = figure.value.map(downtime)
     figure.bySeed = figure.bySeed.map { $0.map(downtime) }
     return figure

@@ -188,7 +188,12 @@ struct ClientMetrics: Sendable {
     let (load, now, isRead) = (operation.load, context.now, operation.kind.isRead)
     let (region, latency) = (loads[load].region, now - operation.intended)
     if succeeded {
-      updateOutages(of: load, operation.kind) { $0.recordSuccess(at: now, latency: latency) }
+      // A shorter latency cannot raise the threshold of an outage.
+      let isSlow = latency * 3 > OutageMeter.shortestOutage
+      let holdup = isSlow ? holdup(of: operation, context.engine) : .none
+      updateOutages(of: load, operation.kind) {
+        $0.recordSuccess(at: now, latency: latency, holdup: holdup)
+      }
       updateCounts(load, at: now) {
         $0.completed += 1
         if !isRead { $0.completedWrites += 1 }
@@ -286,7 +291,7 @@ struct ClientMetrics: Sendable {
   /// counts as it does in `CallMetrics`, because reports subtract one count from the other.
   mutating func finish(at end: SimTime, _ context: ClientContext) {
     for load in loads.indices where !plan.loads[load].isClientOfSteps {
-      let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
+      let threshold = outages[loads[load].cluster][loads[load].region].all.ordinaryWait
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {
         var operation = context.operations[id]
         guard operation.isMeasured else { continue }

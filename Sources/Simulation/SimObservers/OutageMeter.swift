@@ -6,18 +6,14 @@ import FedsimSimKernel
 /// Measures the gaps in which requests were offered in a region and none succeeded.
 struct OutageMeter: Sendable {
   /// The shortest gap that counts as an outage; anything shorter is latency.
-  static let shortestOutage: SimDuration = .seconds(1)
+  static let shortestOutage: SimDuration = SimDuration(nanoseconds: SeedResult.shortestOutage)
 
   private var lastSuccess: SimTime
   /// The time of the first offer since the last success; nil if there has been none.
   private var firstOffer: SimTime?
   /// The time at which all loads that have offered requests so far will have stopped.
   private var activeUntil: SimTime = .zero
-  /// An estimate of the median latency, which moves in small steps.
-  private var typicalLatency: SimDuration = .zero
-  /// The time of the first success, until a request that was sent after it has succeeded too. The
-  /// earlier requests may have waited for the first election, so their latency is not typical.
-  private var endOfStartUp: SimTime?
+  private var typicalLatency: TypicalLatency = TypicalLatency()
   private(set) var longestGap: SimDuration = .zero
   /// The sum of the gaps that counted as outages.
   private(set) var downtime: SimDuration = .zero
@@ -34,6 +30,10 @@ struct OutageMeter: Sendable {
   private var position: PeriodPosition = .outside
   /// Whether a request has failed in the current gap, or its fault stops or cuts something.
   private var isInterrupted: Bool = false
+  /// Whether a request has timed out in the current gap, which is then more than a slow answer.
+  private var hasTimeout: Bool = false
+  /// The time before which the current gap is only a wait for slower kinds of request than usual.
+  var earliestOutage: SimTime = .zero
   /// The length of the latest gap that was only a slow answer.
   private var slowAnswer: SimDuration = .zero
   /// Whether it measures `Metric.kindDowntime`, which tells slow answers from failures.
@@ -52,8 +52,19 @@ struct OutageMeter: Sendable {
     return SimTime(nanoseconds: last.from)
   }
 
-  /// The shortest gap that counts as an outage for clients with this latency.
-  var threshold: SimDuration { max(Self.shortestOutage, typicalLatency * 3) }
+  /// The longest wait that is ordinary for clients with this latency.
+  var ordinaryWait: SimDuration { max(Self.shortestOutage, typicalLatency.value * 3) }
+
+  /// The length from which the current gap counts as an outage.
+  private var threshold: SimDuration { hasTimeout ? Self.shortestOutage : ordinaryWait }
+
+  /// Returns the time at which the current gap becomes an outage; nil if there is no gap. A first
+  /// answer that nothing obstructs may take any time, unless the run `isOver`.
+  func timeOfOutage(now: SimTime, isOver: Bool) -> SimTime? {
+    guard let gapStart else { return nil }
+    let isObstructed = isInterrupted || stages.obstructedTime(until: now) > .zero
+    return typicalLatency.isKnown || isObstructed || isOver ? gapStart + threshold : .distantFuture
+  }
 
   /// The time since which clients have been waiting for a success; nil if they are not waiting.
   var gapStart: SimTime? { firstOffer.map { max($0, lastSuccess) } }
@@ -72,7 +83,10 @@ struct OutageMeter: Sendable {
   }
 
   mutating func recordFailure(_ id: OperationID, _ operation: Operation, at now: SimTime) {
-    if firstOffer != nil { isInterrupted = true }
+    if firstOffer != nil {
+      isInterrupted = true
+      if operation.failure?.timedOutStage != nil { hasTimeout = true }
+    }
     guard newest?.id == id else { return }
     newest = RequestSnapshot(id, operation)
     guard isOfOneKind, now < activeUntil else { return }
@@ -95,16 +109,19 @@ struct OutageMeter: Sendable {
     if let period = position.period, periods.interrupts[period] { isInterrupted = true }
   }
 
-  mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
-    if typicalLatency == .zero { (typicalLatency, endOfStartUp) = (latency, time) }
-    endGap(at: time, isAnswered: true)
-    lastSuccess = time
-    if let end = endOfStartUp, time - end >= latency {
-      (typicalLatency, endOfStartUp) = (min(typicalLatency, latency), nil)
+  mutating func recordSuccess(at time: SimTime, latency: SimDuration, holdup: TypicalLatency.Holdup)
+  {
+    if typicalLatency.isKnown {
+      endGap(at: time, isAnswered: true)
+      typicalLatency.record(latency, at: time)
+    } else {
+      // The wait for the first election is no outage, but later gaps are not compared with it.
+      let ownLatency = latency - holdup.time
+      typicalLatency.begin(with: holdup.isFirstElection ? latency : ownLatency, at: time)
+      endGap(at: time, isAnswered: true)
+      typicalLatency.begin(with: ownLatency, at: time)
     }
-    guard latency != typicalLatency else { return }
-    let step = SimDuration(nanoseconds: typicalLatency.nanoseconds / 32 + 1)
-    typicalLatency = latency > typicalLatency ? typicalLatency + step : typicalLatency - step
+    lastSuccess = time
   }
 
   /// Ends the current gap because the run is over.
@@ -121,8 +138,12 @@ struct OutageMeter: Sendable {
     let time = min(time, activeUntil)
     let gap = time - gapStart
     (longestGap, firstOffer) = (max(longestGap, gap), nil)
-    defer { (isInterrupted, position) = (false, .outside) }
-    guard gap >= threshold, let member = newest?.member else { return stages.discard() }
+    defer {
+      (isInterrupted, hasTimeout, earliestOutage, position) = (false, false, .zero, .outside)
+    }
+    guard gap >= threshold, time >= earliestOutage || hasTimeout, let member = newest?.member else {
+      return stages.discard()
+    }
     if isAnswered || gap < slowAnswer * 3, isMereLatency(gap, until: time) {
       slowAnswer = gap
       return stages.discard()

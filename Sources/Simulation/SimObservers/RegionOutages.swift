@@ -11,6 +11,8 @@ struct RegionOutages: Sendable {
   var meters: [OutageMeter]
 
   static let firstMeterOfKinds: Int = 3
+  /// For each pooled meter, the indices of the meters of the kinds that it counts.
+  private static let kindsOfPools: [[Int]] = [[4, 5, 6], [3], [3, 4, 5, 6, 7]]
 
   var reads: OutageMeter { meters[0] }
   var writes: OutageMeter { meters[1] }
@@ -63,5 +65,21 @@ struct RegionOutages: Sendable {
     for i in meters.indices where meters[i].newest?.load == load { meters[i].endGap(at: time) }
   }
 
-  mutating func finish(at end: SimTime) { for i in meters.indices { meters[i].finish(at: end) } }
+  /// Keeps each pooled meter from counting its current gap until one of the kinds that it waits for
+  /// is overdue. Its own typical latency can be that of a much faster kind.
+  mutating func allowForSlowKinds(at now: SimTime, isOver: Bool = false) {
+    for (pool, kinds) in Self.kindsOfPools.enumerated() {
+      // A gap that began with a call is not covered by the meter of any kind.
+      guard let start = meters[pool].gapStart,
+        kinds.contains(where: { meters[$0].gapStart ?? .distantFuture <= start })
+      else { continue }
+      let times = kinds.compactMap { meters[$0].timeOfOutage(now: now, isOver: isOver) }
+      meters[pool].earliestOutage = times.min() ?? .zero
+    }
+  }
+
+  mutating func finish(at end: SimTime) {
+    allowForSlowKinds(at: end, isOver: true)
+    for i in meters.indices { meters[i].finish(at: end) }
+  }
 }

@@ -48,6 +48,18 @@ extension ClientMetrics {
       }
       outages[cluster][region].meters[i].enter(wait, at: now, periods)
     }
+    if known != nil { outages[cluster][region].allowForSlowKinds(at: now) }
+  }
+
+  /// Returns how long `request`, which has succeeded, waited for an election or the end of a fault.
+  func holdup(of request: Operation, _ engine: Engine) -> TypicalLatency.Holdup {
+    let (group, faultEnd) = (
+      engine.groups[loads[request.load].cluster], engine.disruptions.lastEnded
+    )
+    let election = group.leader.flatMap { engine.runtimes[$0].electedAt } ?? .zero
+    return TypicalLatency.Holdup(
+      time: max(request.intended, election, faultEnd) - request.intended,
+      isFirstElection: group.electionCount == 1 && faultEnd <= request.intended)
   }
 }
 
