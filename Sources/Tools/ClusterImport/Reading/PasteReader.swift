@@ -132,7 +132,8 @@ struct PasteReader {
     } else if flags.read(line: line) {
       if mayBeCut { warn(Self.cutLine) }
     } else if line.hasPrefix("EnvironmentFile=") {
-      warn("this file of variables may hold further settings, so make sure to import it too")
+      warn(
+        "this file of variables may hold further settings; import it too, unless you have given it")
     } else if ConfigurationReader.isPartOfSystemdUnit(line) {
       unused.note(line)
     } else {
