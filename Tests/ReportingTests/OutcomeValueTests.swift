@@ -134,6 +134,8 @@ final class OutcomeValueTests: XCTestCase {
         as: .terminal, ReportOptions(display: DisplayOptions(width: 200)))
     }
     XCTAssertTrue(compared([newer, older]).contains("was saved by an older fedsim"))
+    XCTAssertTrue(compared([newer, older]).contains("so no design is ranked"))
     XCTAssertFalse(compared([older, older]).contains("older"))
+    XCTAssertFalse(compared([older, older]).contains("ranked"))
   }
 }

@@ -7,7 +7,7 @@ package struct ScorecardTable {
   package var cards: [Scorecard]
   /// The prefix that all regions have in common, such as "aws:".
   package let provider: String
-  /// Whether the designs had the same load, and the same faults.
+  /// Whether the designs had the same load and were measured alike, and also had the same faults.
   package var isComparable: (normal: Bool, failures: Bool)
   /// Whether the row of costs has only that of the traffic, and whether any design has a fault.
   package var isCostOfTraffic: Bool
@@ -87,8 +87,8 @@ extension ScorecardTable {
       }
     }
     provider = outcomes.flatMap(\.regions).commonProvider
-    let hasSameLoad = outcomes.haveSameDemand
-    isComparable = (hasSameLoad, hasSameLoad && outcomes.haveSameFaults)
+    let isFair = outcomes.haveSameDemand && outcomes.areMeasuredAlike
+    isComparable = (isFair, isFair && outcomes.haveSameFaults)
     isCostOfTraffic = !pricesMachines
     isDisturbed = outcomes.contains(where: \.isDisturbed)
   }

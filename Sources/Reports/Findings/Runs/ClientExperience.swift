@@ -51,9 +51,6 @@ package struct ClientExperience {
     }
   }
 
-  /// Whether the result has faults but is from an older fedsim, which did not split runs by phase.
-  package var isOlder: Bool { !outcome.faults.isEmpty && outcome.topology.isEmpty }
-
   /// Whether a fault or an operator step disturbed any run.
   var hasFaults: Bool { outcome.isDisturbed }
 

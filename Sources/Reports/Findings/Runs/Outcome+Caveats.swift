@@ -108,3 +108,13 @@ extension ClientExperience {
       || [.changesLost, .leasesPending].contains { count($0) > 0 }
   }
 }
+
+extension Outcome {
+  /// Whether the latencies include the faults, because an older fedsim did not record phases.
+  package var poolsFaultsWithLatencies: Bool { !faults.isEmpty && topology.isEmpty }
+}
+
+extension [Outcome] {
+  /// Whether the latencies of all results include their faults, or else those of none.
+  package var areMeasuredAlike: Bool { Set(map(\.poolsFaultsWithLatencies)).count <= 1 }
+}

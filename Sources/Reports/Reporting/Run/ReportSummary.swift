@@ -111,10 +111,8 @@ package struct ReportSummary {
     guard facts.count == outcomes.count else { return general }
     let first = facts[0]
     let hasBacklog = facts.count == 1 && first.hasBacklog
-    let older =
-      facts.count > 1 && !facts.allSatisfy(\.isOlder)
-      ? zip(facts, outcomes.shortNames).filter(\.0.isOlder).map(\.1) : []
-    let notice = older.map {
+    let older = zip(outcomes, outcomes.shortNames).filter(\.0.poolsFaultsWithLatencies).map(\.1)
+    let notice = (outcomes.areMeasuredAlike ? [] : older).map {
       "\($0) was saved by an older fedsim, whose latencies include the faults. Simulate it again."
     }
     let totals = hasBacklog ? first.totalsByResult : []

@@ -80,18 +80,25 @@ extension Headline {
       let merit = ranking.isTradeOff ? " on the \(lead.row.subject)" : ""
       return finding(lead.row, lead.loser).after(conclusion: "\(winners.listed) \(verb)\(merit)")
     }
-    let differing = table.isComparable.normal ? "faults" : "loads"
-    let conclusion =
-      table.isComparable.normal && table.isComparable.failures
-      ? "no design is clearly better"
-      : "the designs have different \(differing), so none is ranked"
-    var line = findingWithoutWinner?.after(conclusion: conclusion)
+    var line = findingWithoutWinner?.after(conclusion: conclusionWithoutWinner)
     line?.isOfTie = true
     return line
   }
 
+  private var conclusionWithoutWinner: String {
+    if table.isComparable.normal, table.isComparable.failures {
+      return "no design is clearly better"
+    }
+    guard outcomes.areMeasuredAlike else {
+      return "the results were measured in different ways, so no design is ranked"
+    }
+    let differing = table.isComparable.normal ? "faults" : "loads"
+    return "the designs have different \(differing), so none is ranked"
+  }
+
   private var findingWithoutWinner: VerdictLine? {
-    let notable = table.differences.filter { $0 != .traffic } + table.harms
+    let differences = outcomes.areMeasuredAlike ? table.differences : []
+    let notable = differences.filter { $0 != .traffic } + table.harms
     if notable.isEmpty, let design = compared.isolatedDesigns.first { return isolation(of: design) }
     guard let row = (notable + table.latencies).first else { return nil }
     let (design, isRanked) = (table.worst(in: row), !table.best(in: row).isEmpty)
