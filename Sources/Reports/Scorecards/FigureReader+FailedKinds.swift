@@ -5,9 +5,11 @@ import FedsimStatistics
 // the worst kind among the requests that have ended, so that a total outage fails 100% of them.
 extension FigureReader {
   /// Returns that share in the worst region, in one `phase` or in the whole run; nil if no request
-  /// has failed, or if the failures are not recorded by their kind.
+  /// has failed, or if the failures are not recorded by their kind. It is also nil if an overload
+  /// leaves a backlog, because the requests that have ended are then no fair sample.
   func failedShareOfWorstKind(in phase: RunPhase?) -> ScoreFigure? {
-    guard outcome.hasData(.failedOfKind) else { return nil }
+    guard outcome.hasData(.failedOfKind), !outcome.runs.contains(where: \.endsWithRequestBacklog)
+    else { return nil }
     // The requests to independent clusters are not mixed.
     let clusters = outcome.hasIndependentClusters ? outcome.clusters.map(\.name) : []
     let groups = clusters.isEmpty ? [.none] : clusters.map { Labels.none.adding(.cluster, $0) }

@@ -59,16 +59,16 @@ package struct Overload {
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
     (subject, runCount) = (ofRequests ? .requests(cluster: cluster) : .replication, found.count)
     // The backlog of the warm-up is served first, and the totals of a report leave it out.
-    let counted =
-      outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
-    let start = outcome.measurementStart(of: outcome.runs[0])
-    let expected = Int128(achieved) * Int128(outcome.duration - start) / 1_000_000_000_000
-    let includesWarmUpBacklog = median.start < start && expected * 10 > Int128(counted) * 11
+    let includesWarmUpBacklog =
+      ofRequests
+      ? Self.answersWarmUpRequests(median, in: outcome)
+      : Self.deliversWarmUpChanges(median, in: outcome)
     // The backlog of a lasting overload stops growing once requests time out.
     let isSpike =
       median.start > outcome.warmup + 2_000_000_000
       && median.length * 2 < outcome.duration - median.start
     spike = isSpike ? (median.start, median.length) : nil
+    let start = outcome.measurementStart(of: outcome.runs[0])
     let coversRun = median.length >= (outcome.duration - start) / 5 * 4
     timeOfGrowth = ofRequests || isSpike || coversRun ? nil : median.length
     self.includesWarmUpBacklog = includesWarmUpBacklog && !isSpike
@@ -77,6 +77,38 @@ package struct Overload {
   private typealias OverloadRates = (
     labels: Labels, offered: Int64, achieved: Int64, start: Int64, length: Int64
   )
+
+  /// Returns whether over a tenth of the answers in `overload` are to requests of the warm-up.
+  private static func answersWarmUpRequests(_ overload: OverloadRates, in outcome: Outcome) -> Bool
+  {
+    let run = outcome.runs[0]
+    let start = outcome.measurementStart(of: run)
+    guard overload.start &- start < SeedResult.leastStall else { return false }
+    let clients = run.records(of: .outage).filter {
+      $0.labels[.cluster] == overload.labels[.cluster]
+    }
+    let regions = clients.compactMap { $0.labels[.region] }.map { Labels(.region, $0) }
+    let uncounted = regions.reduce(Int128(0)) { sum, region in
+      // The rate of successes includes the answers to the warm-up, but their number does not.
+      let all = count(atRate: run.number(.okRate, region) ?? 0, over: run.endTime &- start)
+      return sum + all - Int128(run.number(.operationsSucceeded, region) ?? 0)
+    }
+    return uncounted > 0 && uncounted * 10 > count(atRate: overload.achieved, over: overload.length)
+  }
+
+  /// Returns whether `overload` delivers over a tenth more changes than the totals count.
+  private static func deliversWarmUpChanges(_ overload: OverloadRates, in outcome: Outcome) -> Bool
+  {
+    let counted = outcome.value(.changesDelivered, .value).merged ?? 0
+    let start = outcome.measurementStart(of: outcome.runs[0])
+    let expected = count(atRate: overload.achieved, over: outcome.duration - start)
+    return overload.start < start && expected * 10 > Int128(counted) * 11
+  }
+
+  /// Returns the number of events in `nanoseconds` at a `rate` in thousandths per second.
+  private static func count(atRate rate: Int64, over nanoseconds: Int64) -> Int128 {
+    Int128(rate) * Int128(nanoseconds) / 1_000_000_000_000
+  }
 
   /// Returns the overload of `run` whose backlog grew most; nil for none.
   private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> OverloadRates? {

@@ -8,8 +8,10 @@ extension SeriesRecord {
   /// Returns this share of successes, lowered in each step to the share that is not in `periods`.
   func withoutSuccess(during periods: [ExpectRule.Window]) -> SeriesRecord {
     var series = self
-    series.values = zip(values, shares(in: periods)).map { value, down in
-      down > 0 ? min(value ?? 1_000_000, 1_000_000 - down) : value
+    // The requests after the last value are still waiting, so they show no recovery.
+    let last = values.lastIndex { $0 != nil } ?? values.count
+    for (index, down) in shares(in: periods).enumerated() where down > 0 {
+      series.values[index] = min(values[min(index, last)] ?? 1_000_000, 1_000_000 - down)
     }
     return series
   }

@@ -180,7 +180,18 @@ struct StoryPanel {
     let region = series.labels[.region] ?? series.labels[.to] ?? ""
     return Curve(
       owner: designs.count > 1 ? designs.map(\.outcome).columnNames.names[design] : "",
-      region: designs[design].outcome.withoutProvider(region), design: design, series: series)
+      region: designs[design].outcome.withoutProvider(region), design: design,
+      series: [.calls, .requests].contains(topic) ? withoutWarmUp(series, of: design) : series)
+  }
+
+  /// Returns `series` without values in the warm-up, in which no request is measured.
+  private func withoutWarmUp(_ series: SeriesRecord, of design: Int) -> SeriesRecord {
+    let start = designs[design].outcome.measurementStart(of: runs[design])
+    var measured = series
+    for index in series.values.indices.prefix(Int(clamping: max(0, start) / max(1, series.step))) {
+      measured.values[index] = nil
+    }
+    return measured
   }
 
   private func subject(_ statistic: Statistic) -> String {
@@ -208,11 +219,13 @@ struct StoryPanel {
   }
 
   /// The uptime of the worst independent etcd clusters of a single scenario, in its worst region;
-  /// nil if it has only one.
+  /// nil if it has only one. It is also nil after an overload that leaves requests waiting, because
+  /// a cluster then counts as up although it answers almost none in time.
   private var curvesOfClusters: [Curve]? {
     let (run, outcome) = (runs[0], designs[0].outcome)
     guard designs.count == 1, outcome.labelValues(.cluster, of: .unserved).count > 1,
-      !outcome.hasFederation, run.downtimes.contains(where: { $0.metric != .loadDowntime }),
+      !outcome.hasFederation, !run.endsWithRequestBacklog,
+      run.downtimes.contains(where: { $0.metric != .loadDowntime }),
       designs[0].card[.apiDowntime]?.metric == run.requestDowntime, let full = run.fullShare()
     else { return nil }
     let records = run.wholeRunRecords(run.requestDowntime)
@@ -220,7 +233,8 @@ struct StoryPanel {
     return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
       let periods = run.downPeriods(
         of: run.requestDowntime, worst.first { $0[.cluster] == name } ?? .none)
-      return Curve(owner: name, region: "", design: 0, series: full.withoutSuccess(during: periods))
+      let series = withoutWarmUp(full.withoutSuccess(during: periods), of: 0)
+      return Curve(owner: name, region: "", design: 0, series: series)
     }
   }
 

@@ -1,0 +1,68 @@
+import FedsimFindings
+import FedsimResults
+import FedsimScorecards
+import FedsimTestSupport
+import XCTest
+
+@testable import FedsimReporting
+
+/// A cluster that is overloaded from the start spends the run on the backlog of the warm-up.
+final class OverloadFromStartTests: XCTestCase, LimitChecking {
+  /// The cluster in a answers about 100 of its 400 requests per second, and that in b is healthy.
+  private func overloaded(lasting duration: String) throws -> Outcome {
+    let design = """
+      warmup: 3s
+      groups:
+        - { name: busy, members: { a: 1 }, processing: { request: 10ms } }
+        - { name: calm, members: { b: 1 } }
+      load:
+        - { from: a, timeout: 6s, arrivals: { fixed: 400/s } }
+        - { from: b, arrivals: { fixed: 400/s } }
+
+      """
+    return try outcome(design, lasting: duration, expecting: [])
+  }
+
+  func testWaitingRequestsDoNotCountAsFailed() throws {
+    let run = try overloaded(lasting: "10s")
+    let clients = Labels(.region, "a")
+    let failed = try XCTUnwrap(run.runs[0].number(.operationsFailed, clients))
+    let offered = try XCTUnwrap(run.runs[0].number(.operationsOffered, clients))
+    XCTAssertTrue((1..<offered / 2).contains(failed), "\(failed) of \(offered)")
+    XCTAssertEqual(Scorecard(run).stated(.requestsFailed)?.value, failed * 1_000_000 / offered)
+    XCTAssertFalse(try ScreenRules.check([run]).contains("Time in which each cluster serves"))
+  }
+
+  func testTheRateOfAnswersSaysThatItIncludesTheWarmUp() throws {
+    let run = try overloaded(lasting: "7s")
+    XCTAssertEqual(run.runs[0].number(.operationsSucceeded, Labels(.region, "a")), 0)
+    XCTAssertEqual(Overload(ofRequestsIn: run)?.includesWarmUpBacklog, true)
+  }
+
+  /// The outage begins in the middle of a step in which all requests are still waiting.
+  func testWaitingRequestsAreNotDrawnAsSuccesses() {
+    let share = SeriesRecord(
+      metric: .okRatio, labels: .none, statistic: .value, step: 10, values: [0, nil, nil, nil])
+    let drawn = share.withoutSuccess(during: [.init(from: 25, to: 40)])
+    XCTAssertEqual(drawn.values, [0, nil, 0, 0])
+  }
+
+  func testNoClusterIsDrawnAsServingInTheWarmUp() throws {
+    let design = """
+      warmup: 4s
+      groups: [{ name: local, perRegion: 1 }]
+      load: [{ from: everywhere, arrivals: { fixed: 20/s } }]
+      faults: [{ at: 8s, for: 3s, kind: pause, target: a }]
+
+      """
+    let run = try outcome(design, expecting: [])
+    let causes = MeasuredCauses(run, Scorecard(run))
+    let panel = try XCTUnwrap(
+      StoryPanel(.requests, row: .apiDowntime, [causes], run.runs, regionLimit: 2))
+    XCTAssertEqual(panel.curves.count, 2)
+    for series in panel.curves.map(\.series) {
+      let firstMeasured = series.values.firstIndex { $0 != nil }
+      XCTAssertEqual(firstMeasured, Int(4_000_000_000 / series.step))
+    }
+  }
+}
