@@ -135,6 +135,7 @@ final class OutcomeValueTests: XCTestCase {
     }
     XCTAssertTrue(compared([newer, older]).contains("was saved by an older fedsim"))
     XCTAssertTrue(compared([newer, older]).contains("so no design is ranked"))
+    XCTAssertFalse(compared([newer, older]).contains("Percentiles are from before"))
     XCTAssertFalse(compared([older, older]).contains("older"))
     XCTAssertFalse(compared([older, older]).contains("ranked"))
   }

@@ -106,6 +106,22 @@ final class EarlierReleaseTests: XCTestCase {
     XCTAssertGreaterThanOrEqual(count, 6)
   }
 
+  /// Both results are of the same scenario, so neither can be the better design.
+  func testTheLatenciesOfTheFirstReleaseAreNotJudgedAgainstNewOnes() throws {
+    let files = ["0f295fa7", "a0fafcf"].map {
+      Self.folder.appending(path: "\($0)/saved/outage.result.json").path
+    }
+    let stage = Stage()
+    stage.run("compare", files[0], files[1], "--chart", "table")
+    let lines = stage.printed.split(separator: "\n")
+    let latencies = lines.filter { $0.hasPrefix("write p") }
+    XCTAssertEqual(latencies.count, 4, stage.printed)
+    XCTAssertFalse(latencies.contains { $0.contains(/better|worse/) }, stage.printed)
+    let phases = lines.filter { $0.hasPrefix("  before the fault") }
+    XCTAssertEqual(phases.map { $0.contains("not measured") }, [true, true], stage.printed)
+    XCTAssertTrue(stage.printed.contains("no design is ranked"), stage.printed)
+  }
+
   /// A lookup by `id`, `stat` and `labels` that takes the first match gets the whole run.
   func testTheRowOfTheWholeRunComesBeforeThoseOfItsPhases() throws {
     let saved = Self.folder.appending(path: "0f295fa7/saved/outage.result.json").path

@@ -21,7 +21,7 @@ struct Change {
 
   init(
     _ measure: Measure, from base: MetricValues, to other: MetricValues, noisePercent: Int,
-    isUnmeasured: Bool = false
+    isUnmeasured: Bool = false, isMeasuredAlike: Bool = true
   ) {
     ratio = PairedRatio(of: Self.pairs(base, other))
     interval = ratio.flatMap { $0.count > 1 ? RatioText.interval($0) : nil } ?? "-"
@@ -29,7 +29,8 @@ struct Change {
       (text, verdict) = ("~", .same)
     } else if let ratio {
       text = RatioText.text(ratio.median)
-      verdict = Self.verdict(measure.better, isMore: ratio.median > 1)
+      let isJudged = isMeasuredAlike || measure.metric.entry.kind != .distribution
+      verdict = isJudged ? Self.verdict(measure.better, isMore: ratio.median > 1) : .none
     } else {
       (text, verdict) =
         isUnmeasured

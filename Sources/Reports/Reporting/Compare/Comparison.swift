@@ -1,4 +1,5 @@
 import FedsimDocuments
+import FedsimFindings
 import FedsimResults
 import FedsimStatistics
 
@@ -40,7 +41,7 @@ struct Comparison {
         changes: values.dropFirst().map {
           Change(
             measure, from: values[0], to: $0, noisePercent: options.noisePercent,
-            isUnmeasured: unmeasured.contains(true))
+            isUnmeasured: unmeasured.contains(true), isMeasuredAlike: outcomes.areMeasuredAlike)
         }, unmeasured: unmeasured)
     }
   }

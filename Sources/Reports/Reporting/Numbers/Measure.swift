@@ -43,9 +43,11 @@ struct Measure {
     return result
   }
 
-  /// Whether `outcome` could not know it: nobody read what other clusters write.
+  /// Returns whether `outcome` could not know it, because it has no phases, or because nobody read
+  /// what other clusters write.
   func isUnmeasured(in outcome: Outcome) -> Bool {
-    [.staleness, .staleReadRatio].contains(metric) && outcome.hasFederation
+    if phase != nil, outcome.poolsFaultsWithLatencies { return true }
+    return [.staleness, .staleReadRatio].contains(metric) && outcome.hasFederation
       && !outcome.measuresStaleness
   }
 

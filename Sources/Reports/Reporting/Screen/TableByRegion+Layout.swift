@@ -108,7 +108,9 @@ extension TableByRegion {
   private func notes(on shown: [Block], omitted: Int) -> String {
     let (outcomes, rows) = (summary.outcomes, shown.flatMap(\.rows))
     var notes: [String] = []
-    if shown.count == 1, let disturbed = outcomes.first(where: \.isDisturbed) {
+    if shown.count == 1, outcomes.areMeasuredAlike,
+      let disturbed = outcomes.first(where: \.isDisturbed)
+    {
       notes.append("Percentiles are from \(PeriodWords(disturbed).before).")
     }
     let totals = rows.flatMap { zip(columns, $0.figures).filter(\.0.isTotal).compactMap(\.1) }
