@@ -9,7 +9,7 @@ import XCTest
 /// A cluster that is overloaded from the start spends the run on the backlog of the warm-up.
 final class OverloadFromStartTests: XCTestCase, LimitChecking {
   /// The cluster in a answers about 100 of its 400 requests per second, and that in b is healthy.
-  private func overloaded(lasting duration: String) throws -> Outcome {
+  private func overloaded(lasting duration: String, faults: String = "") throws -> Outcome {
     let design = """
       warmup: 3s
       groups:
@@ -18,6 +18,7 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
       load:
         - { from: a, timeout: 6s, arrivals: { fixed: 400/s } }
         - { from: b, arrivals: { fixed: 400/s } }
+      faults: [\(faults)]
 
       """
     return try outcome(design, lasting: duration, expecting: [])
@@ -39,6 +40,15 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
     XCTAssertEqual(Overload(ofRequestsIn: run)?.includesWarmUpBacklog, true)
   }
 
+  func testAFaultElsewhereDoesNotHideTheOverload() throws {
+    let run = try overloaded(
+      lasting: "7s", faults: "{ at: 5s, for: 200ms, kind: pause, target: b }")
+    let screen = try ScreenRules.check([run]).replacing("\n", with: " ")
+    XCTAssertTrue(screen.contains("because of an overload"), screen)
+    let causes = MeasuredCauses(run, Scorecard(run)).sentences(besides: [])
+    XCTAssertEqual(causes.first?.hasPrefix("Cluster busy is overloaded"), true, "\(causes)")
+  }
+
   /// The outage begins in the middle of a step in which all requests are still waiting.
   func testWaitingRequestsAreNotDrawnAsSuccesses() {
     let share = SeriesRecord(
@@ -47,22 +57,24 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
     XCTAssertEqual(drawn.values, [0, nil, 0, 0])
   }
 
-  func testNoClusterIsDrawnAsServingInTheWarmUp() throws {
-    let design = """
-      warmup: 4s
-      groups: [{ name: local, perRegion: 1 }]
-      load: [{ from: everywhere, arrivals: { fixed: 20/s } }]
-      faults: [{ at: 8s, for: 3s, kind: pause, target: a }]
+  func testNoClusterIsDrawnAsServingBeforeTheFirstMeasuredRequest() throws {
+    for (warmUp, startOfLoad) in [("4s", "0s"), ("1s", "4s")] {
+      let design = """
+        warmup: \(warmUp)
+        groups: [{ name: local, perRegion: 1 }]
+        load: [{ from: everywhere, arrivals: { fixed: 20/s }, during: [\(startOfLoad), 16s] }]
+        faults: [{ at: 8s, for: 3s, kind: pause, target: a }]
 
-      """
-    let run = try outcome(design, expecting: [])
-    let causes = MeasuredCauses(run, Scorecard(run))
-    let panel = try XCTUnwrap(
-      StoryPanel(.requests, row: .apiDowntime, [causes], run.runs, regionLimit: 2))
-    XCTAssertEqual(panel.curves.count, 2)
-    for series in panel.curves.map(\.series) {
-      let firstMeasured = series.values.firstIndex { $0 != nil }
-      XCTAssertEqual(firstMeasured, Int(4_000_000_000 / series.step))
+        """
+      let run = try outcome(design, expecting: [])
+      let causes = MeasuredCauses(run, Scorecard(run))
+      let panel = try XCTUnwrap(
+        StoryPanel(.requests, row: .apiDowntime, [causes], run.runs, regionLimit: 2))
+      XCTAssertEqual(panel.curves.count, 2)
+      for series in panel.curves.map(\.series) {
+        let firstMeasured = series.values.firstIndex { $0 != nil }
+        XCTAssertEqual(firstMeasured, Int(4_000_000_000 / series.step), warmUp)
+      }
     }
   }
 }

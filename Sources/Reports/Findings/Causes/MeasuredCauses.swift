@@ -73,15 +73,22 @@ package struct MeasuredCauses {
     guard let figure, figure.value != nil else {
       return row == .dataLoss ? nil : events.unfinishedRollout
     }
-    if !outcome.isDisturbed, [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
-      Overload(ofRequestsIn: outcome) != nil
-    {
-      return Diagnosis(.overload)
-    }
+    if isDueToOverload(row) { return Diagnosis(.overload) }
     // A comparison can turn on a lag that is excused, and so is not among the harms.
     if row == .lagLongest, figure.period != nil { return diagnosis(for: row, figure) }
     return diagnosis(
       from: allBreakdowns.first { $0.row == row && $0.figure == figure }, for: row, figure)
+  }
+
+  /// Returns whether an overload of etcd explains `row`. Beside a fault, it explains only its
+  /// backlog, and only if it began first.
+  private func isDueToOverload(_ row: ScoreRow) -> Bool {
+    guard [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
+      let overload = Overload(ofRequestsIn: outcome)
+    else { return false }
+    guard outcome.isDisturbed else { return true }
+    return row == .requestsPending && overload.precedesFaults
+      && outcome.runs.contains(where: \.endsWithRequestBacklog)
   }
 
   /// Returns the waits that add up to the stated figure of `row`; nil if it has none.
@@ -133,7 +140,7 @@ package struct MeasuredCauses {
       !$0.row.isNormal && $0.row.baseline == nil && $0.cause.kind != .timeouts
     }
     let hasSlowdown = card.harms.contains(where: \.isOfDisturbedPeriod)
-    let (events, overloads) = (events, overloads.map(Remark.overload))
+    let (events, overloads) = (events, overloads)
     let known = allBreakdowns.filter { explained.contains($0.row) }.map(\.cause)
     let others = breakdowns.filter {
       ![.unexplainedTime, .timeouts].contains($0.cause.kind) && !known.contains($0.cause)
@@ -143,9 +150,11 @@ package struct MeasuredCauses {
     let found = others.map(Remark.breakdown)
     let count = others.count { card.showsHarm($0.row) }
     // An overload during a fault is usually an effect of it, and not the story.
-    return events.origins + (outcome.isDisturbed ? [] : overloads) + found.prefix(count)
+    let leading = overloads.filter { !outcome.isDisturbed || $0.precedesFaults }
+    let effects = overloads.filter { outcome.isDisturbed && !$0.precedesFaults }
+    return events.origins + leading.map(Remark.overload) + found.prefix(count)
       + data.remarks + events.effects(besides: explained)
-      + (outcome.isDisturbed ? overloads : []) + found.dropFirst(count)
+      + effects.map(Remark.overload) + found.dropFirst(count)
   }
 
   package func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {

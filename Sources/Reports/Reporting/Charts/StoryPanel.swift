@@ -181,16 +181,20 @@ struct StoryPanel {
     return Curve(
       owner: designs.count > 1 ? designs.map(\.outcome).columnNames.names[design] : "",
       region: designs[design].outcome.withoutProvider(region), design: design,
-      series: [.calls, .requests].contains(topic) ? withoutWarmUp(series, of: design) : series)
+      series: [.calls, .requests].contains(topic) ? fromFirstRequest(series, of: design) : series)
   }
 
-  /// Returns `series` without values in the warm-up, in which no request is measured.
-  private func withoutWarmUp(_ series: SeriesRecord, of design: Int) -> SeriesRecord {
-    let start = designs[design].outcome.measurementStart(of: runs[design])
-    var measured = series
-    for index in series.values.indices.prefix(Int(clamping: max(0, start) / max(1, series.step))) {
-      measured.values[index] = nil
-    }
+  /// Returns a share of successes without the steps before the first measured request.
+  private func fromFirstRequest(_ share: SeriesRecord, of design: Int) -> SeriesRecord {
+    let run = runs[design]
+    let warmUp = designs[design].outcome.measurementStart(of: run) / max(1, share.step)
+    let metrics = Metric.writeLatencies + Metric.readLatencies
+    let latencies = run.series.filter { metrics.contains($0.metric) && $0.step == share.step }
+    let firstAnswer = latencies.compactMap { $0.values.firstIndex { $0 != nil } }.min() ?? 0
+    let firstFailure = share.values.firstIndex { $0 ?? 1_000_000 < 1_000_000 } ?? .max
+    let first = max(Int(clamping: warmUp), min(firstAnswer, firstFailure))
+    var measured = share
+    for index in share.values.indices.prefix(first) { measured.values[index] = nil }
     return measured
   }
 
@@ -233,7 +237,7 @@ struct StoryPanel {
     return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
       let periods = run.downPeriods(
         of: run.requestDowntime, worst.first { $0[.cluster] == name } ?? .none)
-      let series = withoutWarmUp(full.withoutSuccess(during: periods), of: 0)
+      let series = fromFirstRequest(full.withoutSuccess(during: periods), of: 0)
       return Curve(owner: name, region: "", design: 0, series: series)
     }
   }
