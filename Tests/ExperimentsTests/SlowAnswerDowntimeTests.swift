@@ -1,9 +1,10 @@
 import FedsimResults
 import FedsimSimulationSupport
+import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
-/// A slow answer is latency, but a time in which requests only time out is downtime.
+/// A slow answer is latency, but a gap that outlasts the requests' timeout is downtime.
 final class SlowAnswerDowntimeTests: XCTestCase {
   /// A write takes over a second here, whereas most requests are reads that need no disk.
   private let slowCluster: String = """
@@ -21,6 +22,14 @@ final class SlowAnswerDowntimeTests: XCTestCase {
       XCTAssertEqual(run.number(.operationsFailed), 0, "seed \(seed)")
       XCTAssertEqual(run.number(.unserved), 0, "seed \(seed)")
     }
+  }
+
+  /// Several writes of the last second and a half are always in flight.
+  func testASlowWriteIsPendingWhenTheRunEnds() throws {
+    let busy = slowCluster.replacing("poisson: 1/s", with: "fixed: 40/s")
+    let run = try simulate(yaml: busy, seed: 1).runs[0]
+    XCTAssertGreaterThan(run.histogram(.inFlight)?.max ?? 0, 1_000_000_000)
+    XCTAssertEqual(run.number(.operationsFailed), 0)
   }
 
   /// The pause is shorter than three writes, so only the reads can show it.

@@ -148,8 +148,8 @@ extension Metric {
     .scalar, "client.unserved", "downtime", .duration, .lower, [.cluster, .region, .operation],
     aliases: ["unserved", "client.downtime"], needs: [.load], aggregation: .maximum,
     meaning: "Total time in which a region's clients were sending requests and received no "
-      + "successful response. A gap counts only if it lasts at least 1 s and, unless a request "
-      + "times out in it, three times the typical latency. With the label `operation` set to read "
+      + "successful response. A gap counts only if it lasts at least 1 s, and either three times "
+      + "the typical latency or a request's whole timeout. With the label `operation` set to read "
       + "or write, only those requests are considered, and a keepalive is neither. Without a "
       + "region filter, the worst region is reported.")
   public static let downtimeStage = Metric(

@@ -291,11 +291,12 @@ struct ClientMetrics: Sendable {
   /// counts as it does in `CallMetrics`, because reports subtract one count from the other.
   mutating func finish(at end: SimTime, _ context: ClientContext) {
     for load in loads.indices where !plan.loads[load].isClientOfSteps {
-      let threshold = outages[loads[load].cluster][loads[load].region].all.ordinaryWait
+      let meters = outages[loads[load].cluster][loads[load].region]
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {
         var operation = context.operations[id]
         guard operation.isMeasured else { continue }
         recordUnfinished(operation, at: end)
+        let threshold = meters.ordinaryWait(for: operation.kind)
         let hasFailed =
           operation.kind == .call ? operation.failure != nil : end - operation.intended >= threshold
         if hasFailed {

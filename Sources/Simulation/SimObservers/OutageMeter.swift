@@ -30,7 +30,7 @@ struct OutageMeter: Sendable {
   private var position: PeriodPosition = .outside
   /// Whether a request has failed in the current gap, or its fault stops or cuts something.
   private var isInterrupted: Bool = false
-  /// Whether a request has timed out in the current gap, which is then more than a slow answer.
+  /// Whether the current gap has outlasted a request's timeout, which no slow answer does.
   private var hasTimeout: Bool = false
   /// The time before which the current gap is only a wait for slower kinds of request than usual.
   var earliestOutage: SimTime = .zero
@@ -83,9 +83,11 @@ struct OutageMeter: Sendable {
   }
 
   mutating func recordFailure(_ id: OperationID, _ operation: Operation, at now: SimTime) {
-    if firstOffer != nil {
+    if let gapStart {
       isInterrupted = true
-      if operation.failure?.timedOutStage != nil { hasTimeout = true }
+      if operation.intended >= gapStart, operation.failure?.timedOutStage != nil {
+        hasTimeout = true
+      }
     }
     guard newest?.id == id else { return }
     newest = RequestSnapshot(id, operation)

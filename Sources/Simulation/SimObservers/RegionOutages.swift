@@ -45,6 +45,11 @@ struct RegionOutages: Sendable {
     }
   }
 
+  /// Returns the longest ordinary wait for a request of `kind`, which may be slower than most.
+  func ordinaryWait(for kind: LoadPlan.Operation) -> SimDuration {
+    max(all.ordinaryWait, Self.meterIndex(of: kind).map { meters[$0].ordinaryWait } ?? .zero)
+  }
+
   /// Applies `change` to the meters of `Metric.unserved` that count requests of `kind`.
   @inline(__always) mutating func updatePooled(
     _ kind: LoadPlan.Operation, _ change: (inout OutageMeter) -> Void
