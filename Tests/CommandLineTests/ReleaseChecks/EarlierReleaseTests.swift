@@ -120,6 +120,10 @@ final class EarlierReleaseTests: XCTestCase {
     let phases = lines.filter { $0.hasPrefix("  before the fault") }
     XCTAssertEqual(phases.map { $0.contains("not measured") }, [true, true], stage.printed)
     XCTAssertTrue(stage.printed.contains("no design is ranked"), stage.printed)
+    let other = Stage()
+    other.run("compare", files[0], files[1], "--chart", "answer,why")
+    XCTAssertTrue(other.printed.contains(/write, p99 .* not measured/), other.printed)
+    XCTAssertFalse(other.printed.contains("latency before the fault"), other.printed)
   }
 
   /// A lookup by `id`, `stat` and `labels` that takes the first match gets the whole run.

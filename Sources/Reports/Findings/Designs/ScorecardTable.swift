@@ -70,6 +70,10 @@ extension ScorecardTable {
     prices.regionGigabyte = price ?? prices.regionGigabyte
     cards = outcomes.map { outcome in
       var card = Scorecard(outcome)
+      // These latencies cannot stand beside those of normal operation.
+      if outcome.poolsFaultsWithLatencies, !outcomes.areMeasuredAlike {
+        for row in ScoreRow.allCases where row.measured != nil { card[row] = nil }
+      }
       if pricesMachines, let machines = outcome.machines {
         card[.cost] = ScoreFigure(value: MonthlyCost(machines, outcome, prices).total)
       } else if let price, let rate = card[.traffic]?.value {

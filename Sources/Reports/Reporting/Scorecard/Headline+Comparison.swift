@@ -97,8 +97,7 @@ extension Headline {
   }
 
   private var findingWithoutWinner: VerdictLine? {
-    let differences = outcomes.areMeasuredAlike ? table.differences : []
-    let notable = differences.filter { $0 != .traffic } + table.harms
+    let notable = table.differences.filter { $0 != .traffic } + table.harms
     if notable.isEmpty, let design = compared.isolatedDesigns.first { return isolation(of: design) }
     guard let row = (notable + table.latencies).first else { return nil }
     let (design, isRanked) = (table.worst(in: row), !table.best(in: row).isEmpty)

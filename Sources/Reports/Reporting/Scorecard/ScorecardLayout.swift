@@ -15,6 +15,8 @@ package struct ScorecardLayout {
   package var scores: ScorecardTable
   package var names: [BadgedName]
   private let failureTitle: String
+  /// The indexes of the results whose latencies include their faults.
+  private var olderResults: [Int] = []
 
   package init(_ scores: ScorecardTable, names: [BadgedName], failureTitle: String) {
     (self.scores, self.names, self.failureTitle) = (scores, names, failureTitle)
@@ -25,6 +27,7 @@ package struct ScorecardLayout {
     self.init(
       scores, names: outcomes.count == 1 ? [BadgedName("")] : outcomes.pageNames,
       failureTitle: scores.isDisturbed ? "From the fault on" : "Failures")
+    olderResults = outcomes.indices.filter { outcomes[$0].poolsFaultsWithLatencies }
   }
 
   private var cards: [Scorecard] { scores.cards }
@@ -92,7 +95,8 @@ package struct ScorecardLayout {
 
   /// Returns the table. A compact one has no columns for the worst regions.
   private func reportTable(_ rows: [ScoreRow], isCompact: Bool) -> ReportTable {
-    var table = ReportTable(rows[0].isNormal ? "Normal operation" : failureTitle)
+    let normalTitle = olderResults.count == cards.count ? "Whole run" : "Normal operation"
+    var table = ReportTable(rows[0].isNormal ? normalTitle : failureTitle)
     for name in names {
       let title = name.letter.isEmpty ? name.text : name.letter
       table.add(.init(title: title, gap: 2, style: name.style, pageName: name))
@@ -108,12 +112,14 @@ package struct ScorecardLayout {
       let (figures, best) = (cards.map { isShare ? $0.stated(row) : $0[row] }, scores.best(in: row))
       let texts = row.texts(ofFigures: figures, as: isCompact ? .compactCell : .cell)
       // A design without copies has no lag to simulate.
-      let missing = row.isLag ? "-" : "not simulated"
+      func missing(in design: Int) -> String {
+        row.isLag ? "-" : olderResults.contains(design) ? "not measured" : "not simulated"
+      }
       table.rows.append(
         [Span(" " + scores.title(of: row))]
           + figures.indices.map {
             figures[$0] == nil
-              ? Span(missing, .faint)
+              ? Span(missing(in: $0), .faint)
               : Span(
                 texts[$0], best.contains($0) ? .best : harms[$0].contains(row) ? .harm : .plain)
           })

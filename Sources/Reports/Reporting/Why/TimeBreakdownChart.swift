@@ -63,7 +63,7 @@ struct TimeBreakdownChart {
     let hasPhases = outcomes.flatMap(\.runs).contains {
       $0.phasedAttributions.contains { $0.phase == .normal }
     }
-    return operation.quantity + (hasPhases ? " before the fault" : "")
+    return operation.quantity + (hasPhases && outcomes.areMeasuredAlike ? " before the fault" : "")
   }
 
   /// Returns tables of one scenario's mean and p99 latency by component, with a column per region.
