@@ -44,7 +44,7 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
     let run = try overloaded(
       lasting: "7s", faults: "{ at: 5s, for: 200ms, kind: pause, target: b }")
     let screen = try ScreenRules.check([run]).replacing("\n", with: " ")
-    XCTAssertTrue(screen.contains("because of an overload"), screen)
+    XCTAssertEqual(screen.matches(of: /Cluster busy is overloaded/).count, 1, screen)
     let causes = MeasuredCauses(run, Scorecard(run)).sentences(besides: [])
     XCTAssertEqual(causes.first?.hasPrefix("Cluster busy is overloaded"), true, "\(causes)")
   }
@@ -58,11 +58,13 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
   }
 
   func testNoClusterIsDrawnAsServingBeforeTheFirstMeasuredRequest() throws {
-    for (warmUp, startOfLoad) in [("4s", "0s"), ("1s", "4s")] {
+    for (warmUp, startOfLoad, firstSeconds) in [("4s", "0s", [4, 4]), ("1s", "4s", [4, 1])] {
       let design = """
         warmup: \(warmUp)
         groups: [{ name: local, perRegion: 1 }]
-        load: [{ from: everywhere, arrivals: { fixed: 20/s }, during: [\(startOfLoad), 16s] }]
+        load:
+          - { from: a, arrivals: { fixed: 20/s }, during: [\(startOfLoad), 16s] }
+          - { from: b, arrivals: { fixed: 20/s } }
         faults: [{ at: 8s, for: 3s, kind: pause, target: a }]
 
         """
@@ -70,11 +72,9 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
       let causes = MeasuredCauses(run, Scorecard(run))
       let panel = try XCTUnwrap(
         StoryPanel(.requests, row: .apiDowntime, [causes], run.runs, regionLimit: 2))
-      XCTAssertEqual(panel.curves.count, 2)
-      for series in panel.curves.map(\.series) {
-        let firstMeasured = series.values.firstIndex { $0 != nil }
-        XCTAssertEqual(firstMeasured, Int(4_000_000_000 / series.step), warmUp)
-      }
+      // Each step of so short a run lasts a second.
+      let firstSteps = panel.curves.map { $0.series.values.firstIndex { $0 != nil } }
+      XCTAssertEqual(firstSteps, firstSeconds, warmUp)
     }
   }
 }

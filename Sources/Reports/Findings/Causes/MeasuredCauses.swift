@@ -73,22 +73,15 @@ package struct MeasuredCauses {
     guard let figure, figure.value != nil else {
       return row == .dataLoss ? nil : events.unfinishedRollout
     }
-    if isDueToOverload(row) { return Diagnosis(.overload) }
+    if !outcome.isDisturbed, [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
+      Overload(ofRequestsIn: outcome) != nil
+    {
+      return Diagnosis(.overload)
+    }
     // A comparison can turn on a lag that is excused, and so is not among the harms.
     if row == .lagLongest, figure.period != nil { return diagnosis(for: row, figure) }
     return diagnosis(
       from: allBreakdowns.first { $0.row == row && $0.figure == figure }, for: row, figure)
-  }
-
-  /// Returns whether an overload of etcd explains `row`. Beside a fault, it explains only its
-  /// backlog, and only if it began first.
-  private func isDueToOverload(_ row: ScoreRow) -> Bool {
-    guard [.apiDowntime, .requestsFailed, .requestsPending].contains(row),
-      let overload = Overload(ofRequestsIn: outcome)
-    else { return false }
-    guard outcome.isDisturbed else { return true }
-    return row == .requestsPending && overload.precedesFaults
-      && outcome.runs.contains(where: \.endsWithRequestBacklog)
   }
 
   /// Returns the waits that add up to the stated figure of `row`; nil if it has none.

@@ -25,7 +25,7 @@ package struct Overload {
   /// Whether the completed rate includes work that was offered during the warm-up.
   package let includesWarmUpBacklog: Bool
   /// Whether it is an overload of requests that was in progress when the first fault began.
-  let precedesFaults: Bool
+  package let precedesFaults: Bool
 
   /// Finds the cluster that fell furthest behind its clients' requests.
   package init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }

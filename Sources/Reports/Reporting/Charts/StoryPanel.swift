@@ -184,13 +184,15 @@ struct StoryPanel {
       series: [.calls, .requests].contains(topic) ? fromFirstRequest(series, of: design) : series)
   }
 
-  /// Returns a share of successes without the steps before the first measured request.
+  /// Returns a share of successes without the steps before its region's first measured request.
   private func fromFirstRequest(_ share: SeriesRecord, of design: Int) -> SeriesRecord {
     let run = runs[design]
     let warmUp = designs[design].outcome.measurementStart(of: run) / max(1, share.step)
     let metrics = Metric.writeLatencies + Metric.readLatencies
     let latencies = run.series.filter { metrics.contains($0.metric) && $0.step == share.step }
-    let firstAnswer = latencies.compactMap { $0.values.firstIndex { $0 != nil } }.min() ?? 0
+    let ofRegion = latencies.filter { $0.labels[.region] == share.labels[.region] }
+    let own = ofRegion.isEmpty ? latencies : ofRegion
+    let firstAnswer = own.compactMap { $0.values.firstIndex { $0 != nil } }.min() ?? 0
     let firstFailure = share.values.firstIndex { $0 ?? 1_000_000 < 1_000_000 } ?? .max
     let first = max(Int(clamping: warmUp), min(firstAnswer, firstFailure))
     var measured = share
@@ -235,10 +237,10 @@ struct StoryPanel {
     let records = run.wholeRunRecords(run.requestDowntime)
     let worst = records.sorted { $0.scalar > $1.scalar }.map(\.labels)
     return worst.compactMap { $0[.cluster] }.distinct.prefix(5).map { name in
-      let periods = run.downPeriods(
-        of: run.requestDowntime, worst.first { $0[.cluster] == name } ?? .none)
-      let series = fromFirstRequest(full.withoutSuccess(during: periods), of: 0)
-      return Curve(owner: name, region: "", design: 0, series: series)
+      let clients = worst.first { $0[.cluster] == name } ?? .none
+      var share = full.withoutSuccess(during: run.downPeriods(of: run.requestDowntime, clients))
+      share.labels = clients
+      return Curve(owner: name, region: "", design: 0, series: fromFirstRequest(share, of: 0))
     }
   }
 

@@ -54,9 +54,10 @@ package struct ReportSummary {
       let explained = headline.findings.filter { $0.reason != nil && $0.designs.contains(index) }
       return causes.sentences(besides: explained.compactMap(\.row), isBrief: isBrief)
     }
+    let stated = headline.findings.filter(\.isBeyondRows).map(\.brief)
     let further =
       all.count == 1
-      ? all[0]
+      ? all[0].filter { !stated.contains($0) }
       : all.map(\.first).grouped(by: outcomes.shortNames).map {
         "In \($1.listed), \($0.uncapitalizedFirst)"
       }

@@ -132,9 +132,25 @@ struct Headline {
     if findings.isEmpty, let overload = causes.overloads.first {
       findings = [VerdictLine(overload.sentence(in: outcomes[0]))]
     }
-    guard findings.isEmpty else { return (findings, faults + clients + unharmed + normal) }
+    guard findings.isEmpty else {
+      return (withEarlierOverload(findings), faults + clients + unharmed + normal)
+    }
     let isDisturbed = outcomes[0].isDisturbed
     return ([], isDisturbed ? unharmed + faults + normal : normal + faults + unharmed)
+  }
+
+  /// Returns `findings` led by an overload that began before the fault and has left a backlog. The
+  /// growing latency would otherwise seem to be the fault's effect. A downtime still comes first.
+  private func withEarlierOverload(_ findings: [VerdictLine]) -> [VerdictLine] {
+    let outcome = outcomes[0]
+    guard findings[0].row != nil, outcome.runs.contains(where: \.endsWithRequestBacklog),
+      let overload = causes[0].overloads.first(where: \.precedesFaults)
+    else { return findings }
+    var line = VerdictLine(overload.sentence(in: outcome))
+    (line.need, line.isBeyondRows) = (.required, true)
+    var all = findings
+    all.insert(line, at: findings[0].row == .apiDowntime ? 1 : 0)
+    return all
   }
 
   /// Returns `clauses` on normal operation, the first of which says when that was.
