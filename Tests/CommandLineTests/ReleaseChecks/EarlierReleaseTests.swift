@@ -124,6 +124,9 @@ final class EarlierReleaseTests: XCTestCase {
     other.run("compare", files[0], files[1], "--chart", "answer,why")
     XCTAssertTrue(other.printed.contains(/write, p99 .* not measured/), other.printed)
     XCTAssertFalse(other.printed.contains("latency before the fault"), other.printed)
+    let page = Stage()
+    page.run("compare", files[0], files[1], "--format", "html")
+    XCTAssertTrue(page.printed.contains("Mean write latency, all regions"))
   }
 
   /// A lookup by `id`, `stat` and `labels` that takes the first match gets the whole run.

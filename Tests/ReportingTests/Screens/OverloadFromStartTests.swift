@@ -49,6 +49,25 @@ final class OverloadFromStartTests: XCTestCase, LimitChecking {
     XCTAssertEqual(causes.first?.hasPrefix("Cluster busy is overloaded"), true, "\(causes)")
   }
 
+  /// The link to c is always saturated, but requests need it only once b has crashed.
+  func testAnOverloadThatReachesRequestsOnlyInAFaultDoesNotLead() throws {
+    let yaml = """
+      duration: 24s
+      regions: [a, b, c]
+      links:
+        - { between: [a, b], rtt: 20ms }
+        - { between: [a, c], rtt: 20ms, bandwidth: 10Mbit/s }
+        - { between: [b, c], rtt: 20ms }
+      groups: [{ name: etcd, members: { a: 1, b: 1, c: 1 }, leader: a }]
+      load: [{ from: a, valueSize: 100kB, arrivals: { fixed: 15/s } }]
+      faults: [{ at: 12s, kind: crash, target: b }]
+      """
+    let run = try simulate(yaml)
+    XCTAssertNotNil(Overload(ofRequestsIn: run))
+    XCTAssertTrue(run.runs[0].endsWithRequestBacklog)
+    XCTAssertNil(MeasuredCauses(run, Scorecard(run)).overloadBeforeFault)
+  }
+
   /// The outage begins in the middle of a step in which all requests are still waiting.
   func testWaitingRequestsAreNotDrawnAsSuccesses() {
     let share = SeriesRecord(

@@ -1,6 +1,7 @@
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
+import FedsimStatistics
 
 /// The causes of one design's poor figures. Each is the largest part of a measured breakdown, and a
 /// figure without a breakdown gets no cause.
@@ -120,6 +121,20 @@ package struct MeasuredCauses {
     [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(\.self)
   }
 
+  /// The overload of etcd that has left a backlog, if requests already waited for over a second
+  /// before the first fault; nil otherwise.
+  package var overloadBeforeFault: Overload? {
+    guard let run = outcome.runs.first(where: \.endsWithRequestBacklog),
+      let fault = run.disturbances.first
+    else { return nil }
+    let wasSlow = ScoreRow.latencies.compactMap { card[$0] }.contains {
+      $0.isUnanswered || $0.value ?? 0 > SeedResult.leastStall
+    }
+    let oldestRequest = run.endTime &- (run.histogram(.inFlight)?.max ?? 0)
+    let wasWaiting = fault.from &- oldestRequest > SeedResult.leastStall
+    return wasSlow || wasWaiting ? Overload(ofRequestsIn: outcome) : nil
+  }
+
   private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
 
   private var events: MeasuredEvents { MeasuredEvents(outcome: outcome, card: card) }
@@ -133,7 +148,7 @@ package struct MeasuredCauses {
       !$0.row.isNormal && $0.row.baseline == nil && $0.cause.kind != .timeouts
     }
     let hasSlowdown = card.harms.contains(where: \.isOfDisturbedPeriod)
-    let (events, overloads) = (events, overloads)
+    let (events, overloads) = (events, overloads.map(Remark.overload))
     let known = allBreakdowns.filter { explained.contains($0.row) }.map(\.cause)
     let others = breakdowns.filter {
       ![.unexplainedTime, .timeouts].contains($0.cause.kind) && !known.contains($0.cause)
@@ -143,11 +158,10 @@ package struct MeasuredCauses {
     let found = others.map(Remark.breakdown)
     let count = others.count { card.showsHarm($0.row) }
     // An overload during a fault is usually an effect of it, and not the story.
-    let leading = overloads.filter { !outcome.isDisturbed || $0.precedesFaults }
-    let effects = overloads.filter { outcome.isDisturbed && !$0.precedesFaults }
-    return events.origins + leading.map(Remark.overload) + found.prefix(count)
+    let isEffect = outcome.isDisturbed && overloadBeforeFault == nil
+    return events.origins + (isEffect ? [] : overloads) + found.prefix(count)
       + data.remarks + events.effects(besides: explained)
-      + effects.map(Remark.overload) + found.dropFirst(count)
+      + (isEffect ? overloads : []) + found.dropFirst(count)
   }
 
   package func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {

@@ -24,8 +24,6 @@ package struct Overload {
   package let timeOfGrowth: Int64?
   /// Whether the completed rate includes work that was offered during the warm-up.
   package let includesWarmUpBacklog: Bool
-  /// Whether it is an overload of requests that was in progress when the first fault began.
-  package let precedesFaults: Bool
 
   /// Finds the cluster that fell furthest behind its clients' requests.
   package init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
@@ -74,10 +72,6 @@ package struct Overload {
     let coversRun = median.length >= (outcome.duration - start) / 5 * 4
     timeOfGrowth = ofRequests || isSpike || coversRun ? nil : median.length
     self.includesWarmUpBacklog = includesWarmUpBacklog && !isSpike
-    let firstFault = outcome.runs[0].disturbances.first?.from ?? .max
-    let ageAtFault = firstFault &- median.start
-    precedesFaults =
-      ofRequests && SeedResult.leastStall <= ageAtFault && ageAtFault <= median.length
   }
 
   private typealias OverloadRates = (

@@ -44,7 +44,9 @@ struct PageCharts {
       let causes = LatencyFactor.allCases.map { ($0.name, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), "")
     }
-    let isBefore = outcomes.contains { ClientExperience(outcome: $0).isBeforeFaults }
+    let isBefore =
+      outcomes.areMeasuredAlike
+      && outcomes.contains { ClientExperience(outcome: $0).isBeforeFaults }
     let title = "Mean \(operation.quantity)" + (isBefore ? " before the fault" : "")
     guard outcomes.count == 1 else {
       let breakdowns = zip(outcomes, outcomes.pageNames).compactMap { outcome, name in

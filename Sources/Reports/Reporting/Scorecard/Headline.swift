@@ -142,11 +142,10 @@ struct Headline {
   /// Returns `findings` led by an overload that began before the fault and has left a backlog. The
   /// growing latency would otherwise seem to be the fault's effect. A downtime still comes first.
   private func withEarlierOverload(_ findings: [VerdictLine]) -> [VerdictLine] {
-    let outcome = outcomes[0]
-    guard findings[0].row != nil, outcome.runs.contains(where: \.endsWithRequestBacklog),
-      let overload = causes[0].overloads.first(where: \.precedesFaults)
-    else { return findings }
-    var line = VerdictLine(overload.sentence(in: outcome))
+    guard findings[0].row != nil, let overload = causes[0].overloadBeforeFault else {
+      return findings
+    }
+    var line = VerdictLine(overload.sentence(in: outcomes[0]))
     (line.need, line.isBeyondRows) = (.required, true)
     var all = findings
     all.insert(line, at: findings[0].row == .apiDowntime ? 1 : 0)
