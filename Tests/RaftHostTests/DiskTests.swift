@@ -18,6 +18,14 @@ final class DiskTests: XCTestCase {
     XCTAssertEqual(extra, .milliseconds(20))
   }
 
+  func testNoBatchIsWrittenFasterThanTheThroughputAllows() {
+    let fsync = QuantileTable(constant: 1_000_000)
+    var disk = Disk(durations: fsync, throughput: 2_000_000, seed: 1, key: 1)
+    XCTAssertEqual(disk.nextSync(bytes: 1_000, at: .zero), .milliseconds(1))
+    XCTAssertEqual(disk.nextSync(bytes: 50_000, at: .zero + .seconds(1)), .milliseconds(25))
+    XCTAssertEqual(disk.nextSync(bytes: 200_000, at: .zero + .seconds(2)), .milliseconds(100))
+  }
+
   func testABackendCommitTakesTwoFsyncsPlusItsWriteTime() {
     var disk = disk(QuantileTable(constant: 1_000_000))
     XCTAssertEqual(disk.nextCommit(bytes: 500_000), .milliseconds(7))

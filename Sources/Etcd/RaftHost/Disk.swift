@@ -61,6 +61,8 @@ public struct Disk: Sendable {
       sync = sync + fsync(&draws) + fsync(&draws)
     }
     let more = max(0, bytes - Self.bytesIncluded)
+    // A disk of very low throughput needs longer for the included bytes than its fsync takes.
+    if sync > .zero { sync = max(sync, time(toWrite: bytes - more)) }
     if isLogApart {
       work += time(toWrite: more)
       return sync + time(toWrite: more)
