@@ -24,6 +24,8 @@ final class DiskTests: XCTestCase {
     XCTAssertEqual(disk.nextSync(bytes: 1_000, at: .zero), .milliseconds(1))
     XCTAssertEqual(disk.nextSync(bytes: 50_000, at: .zero + .seconds(1)), .milliseconds(25))
     XCTAssertEqual(disk.nextSync(bytes: 200_000, at: .zero + .seconds(2)), .milliseconds(100))
+    disk.extra = .milliseconds(10)
+    XCTAssertEqual(disk.nextSync(bytes: 50_000, at: .zero + .seconds(3)), .milliseconds(35))
   }
 
   func testABackendCommitTakesTwoFsyncsPlusItsWriteTime() {

@@ -62,7 +62,7 @@ public struct Disk: Sendable {
     }
     let more = max(0, bytes - Self.bytesIncluded)
     // A disk of very low throughput needs longer for the included bytes than its fsync takes.
-    if sync > .zero { sync = max(sync, time(toWrite: bytes - more)) }
+    if sync > .zero { sync = max(sync, time(toWrite: bytes - more) + extra) }
     if isLogApart {
       work += time(toWrite: more)
       return sync + time(toWrite: more)

@@ -21,6 +21,23 @@ final class VerdictSentenceTests: XCTestCase {
     XCTAssertTrue(found.contains(/\d\d% of the API requests sent from us-east-1 fail/), found)
   }
 
+  /// A value of 40 kB takes 40 ms at 1 MB/s, but only 0.2 ms at 200 MB/s.
+  func testTheTimeOfTheWALIsBlamedOnThroughputIfWritingTakesMostOfIt() throws {
+    let disks: KeyValuePairs<String, String> = [
+      "disk: 1ms, diskThroughput: 1MB/s": "`groups.diskThroughput`", "disk: 40ms": "`groups.disk`",
+    ]
+    for (disk, key) in disks {
+      let found = try printedVerdict(
+        """
+        duration: 8s
+        regions: [site]
+        groups: [{ name: etcd, members: { site: 3 }, \(disk) }]
+        load: { from: site, valueSize: 40kB, arrivals: { fixed: 5/s } }
+        """)
+      XCTAssertTrue(found.contains(key), found)
+    }
+  }
+
   func testATraceNamesTheSoakTimeAsTheReportDoes() throws {
     try LongRun.require()
     let yaml = """

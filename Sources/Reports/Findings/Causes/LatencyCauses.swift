@@ -206,7 +206,9 @@ struct LatencyCauses {
       .clientTrip where configuration.hub != nil && configuration.has(.leaseTTL):
       return named(.ownerTrip, key: .hub)
     case .clientTrip: return named(key: .members)
-    case .leaderDisk, .followerDisk, .memberDisk: return named(key: phase == .normal ? .disk : nil)
+    case .leaderDisk, .followerDisk, .memberDisk:
+      let key: Setting = split.isWALBoundByThroughput ? .diskThroughput : .disk
+      return named(key: phase == .normal ? key : nil)
     case .noLeader where row.measured?.quantity == .keepAlive:
       return named(.earlierRenewals)
     case .noLeader:
@@ -228,5 +230,15 @@ struct LatencyCauses {
     case .fanOut:
       return named(key: .watchEvent)
     }
+  }
+}
+
+extension WhySplit {
+  /// Whether writing the values takes most of the followers' time for the WAL. The median request
+  /// waits for at most two fsyncs there, and for a write of the log that is far below 10 ms.
+  fileprivate var isWALBoundByThroughput: Bool {
+    let kinds = LatencyFactor.followerDisk.parts.map(\.name)
+    let median = waits.filter { kinds.contains($0.kind) }.reduce(0) { $0 &+ $1.median }
+    return median / 4 > floor.disk && median > 10_000_000
   }
 }

@@ -131,7 +131,8 @@ extension ScenarioSchema {
       Key.manual(
         "diskThroughput", .bandwidth, fallback: defaultThroughput,
         "The write throughput of each member's disk, which the WAL, the backend database and "
-          + "snapshots share."
+          + "snapshots share. Only the part of a backend commit above 1 MiB delays the WAL, so a "
+          + "disk of less than about 20 MB/s carries more than it should."
       )
       .tuned("1GB/s", for: .latency, as: "the provisioned throughput of etcd's volume"),
       Key.manual(
