@@ -159,22 +159,36 @@ struct LatencyLabeler {
       } else if part == .forwarding, context.engine.runtimes[path.leader].electedAt ?? .zero > start
       {
         assign(rest, of: part, to: RequestWait(.formerLeader))
-      } else if isTrip || part.isOfDisk && rest > DelayFinder.notableDelay * 2 {
+      } else if isTrip || memberWithDisk(in: part) != nil && rest > DelayFinder.notableDelay * 2 {
         assign(rest, of: part, to: RequestWait(.unexplained))
       }
     }
   }
 
-  /// Labels the time that faults have added to the links of `part`.
+  /// Labels the time that faults have added to the links or the disk of `part`.
   private mutating func assignAddedDelays(
     of part: LatencyPart, _ slowdowns: Slowdowns, _ engine: Engine
   ) {
+    if let member = memberWithDisk(in: part) {
+      let wait = RequestWait(.queue(.slowDisk), between: engine.region(of: member))
+      assign(slowdowns.delay(ofDiskAt: member, since: start), of: part, to: wait)
+    }
     var hops: [(from: Int, to: Int)] = []
     forEachHop(of: part, engine) { hops.append(($0, $1)) }
     for (from, to) in hops {
       let added = slowdowns.delay(ofLink: from * engine.network.regionCount + to, since: start)
       assign(
         added + added / 5, of: part, to: RequestWait(.queue(.linkDelay), between: from, and: to))
+    }
+  }
+
+  /// Returns the member whose WAL `part` waits for; nil if it is not a wait for a disk.
+  private func memberWithDisk(in part: LatencyPart) -> MemberIndex? {
+    switch part {
+    case .leaderQueueAndDisk: path.leader
+    case .followerDisk: path.decider
+    case .memberDisk: path.server
+    default: nil
     }
   }
 
@@ -228,11 +242,5 @@ struct LatencyLabeler {
       longest.include(finder.responseQueue(of: path.responder, context))
     }
     return longest
-  }
-}
-
-extension LatencyPart {
-  fileprivate var isOfDisk: Bool {
-    self == .leaderQueueAndDisk || self == .followerDisk || self == .memberDisk
   }
 }
