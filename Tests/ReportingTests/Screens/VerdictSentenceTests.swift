@@ -40,15 +40,17 @@ final class VerdictSentenceTests: XCTestCase {
 
   /// Each value takes 40 ms to write, with or without the fault.
   func testASlowDiskIsBlamedForItsDelayAlsoWithLargeValues() throws {
-    let found = try printedVerdict(
-      """
-      duration: 40s
-      regions: [site]
-      groups: [{ name: etcd, members: { site: 3 }, disk: 1ms, diskThroughput: 25MB/s }]
-      load: { from: site, valueSize: 1MB, arrivals: { fixed: 2/s } }
-      faults: [{ at: 15s, for: 20s, kind: slowDisk, target: site, extra: 30ms }]
-      """)
-    XCTAssertTrue(found.contains("because of the slowed-down disk"), found)
+    for extra in ["30ms", "100ms"] {
+      let found = try printedVerdict(
+        """
+        duration: 40s
+        regions: [site]
+        groups: [{ name: etcd, members: { site: 3 }, disk: 1ms, diskThroughput: 25MB/s }]
+        load: { from: site, valueSize: 1MB, arrivals: { fixed: 2/s } }
+        faults: [{ at: 15s, for: 20s, kind: slowDisk, target: site, extra: \(extra) }]
+        """)
+      XCTAssertTrue(found.contains(", because of the slowed-down disk"), found)
+    }
   }
 
   func testATraceNamesTheSoakTimeAsTheReportDoes() throws {

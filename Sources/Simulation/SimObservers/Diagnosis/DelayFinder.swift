@@ -37,7 +37,8 @@ struct DelayFinder: Sendable {
   static let notableDelay: SimDuration = .milliseconds(10)
 
   var slowdowns: Slowdowns = Slowdowns()
-  /// The notable fsyncs of each member, and those of them that queued behind other writes.
+  /// The notable fsyncs of each member, and those of them that queued behind other writes. The
+  /// latter are without the time that a fault has added.
   private var fsyncs: IndexedTable<MemberIndex, (all: RecentDelay, queued: RecentDelay)>
   /// What the keepalives of each load have waited for last. Never iterated.
   private var renewals: [LoadIndex: (obstacle: RenewalObstacle, at: SimTime)] = [:]
@@ -52,8 +53,11 @@ struct DelayFinder: Sendable {
   ) {
     let now = engine.now
     fsyncs[member].all.record(time, until: now + time, at: now)
-    guard engine.members[member].disk.backlog(at: now) * 2 >= time else { return }
-    fsyncs[member].queued.record(time, until: now + time, at: now)
+    let ownTime = time - engine.members[member].disk.extra
+    guard ownTime > .zero, engine.members[member].disk.backlog(at: now) * 2 >= ownTime else {
+      return
+    }
+    fsyncs[member].queued.record(ownTime, until: now + time, at: now)
   }
 
   mutating func record(_ obstacle: RenewalObstacle, of load: LoadIndex, at now: SimTime) {
@@ -90,19 +94,25 @@ struct DelayFinder: Sendable {
     return longest
   }
 
+  /// Returns the longest time since `start` for which the throughput has held up `member`'s WAL.
+  func timeOfWriting(at member: MemberIndex, since start: SimTime) -> SimDuration {
+    fsyncs[member].queued.longest(since: start)
+  }
+
   /// Returns the longest delay since `start` in the Raft loop of `member`.
   func delay(inLoopOf member: MemberIndex, since start: SimTime, _ engine: Engine) -> LongestDelay {
     let region = engine.region(of: member)
     let added = slowdowns.delay(ofDiskAt: member, since: start)
     let fsync = fsyncs[member].all.longest(since: start)
-    let queued = fsyncs[member].queued.longest(since: start)
+    let queued = timeOfWriting(at: member, since: start)
     var longest = LongestDelay()
     longest.include(queued, of: RequestWait(.queue(.diskThroughput), between: region))
     // A fault explains an fsync if it has added most of its time.
     if added * 2 >= fsync {
       longest.include(added, of: RequestWait(.queue(.slowDisk), between: region))
     } else {
-      longest.include(fsync, of: RequestWait(.fsync, between: region))
+      let kind: WaitKind = queued + added >= fsync ? .queue(.diskThroughput) : .fsync
+      longest.include(fsync, of: RequestWait(kind, between: region))
     }
     longest.include(processorQueue(of: member, engine))
     return longest

@@ -141,7 +141,7 @@ struct LatencyLabeler {
   /// Gives the rest of each part to the longest delay on its links and at its members.
   mutating func assignDelays(_ finder: DelayFinder, _ context: ClientContext) {
     for part in LatencyPart.allCases where excess(in: part) > .zero {
-      if !finder.slowdowns.isEmpty { assignAddedDelays(of: part, finder.slowdowns, context.engine) }
+      if !finder.slowdowns.isEmpty { assignAddedDelays(of: part, finder, context.engine) }
       var (longest, isTrip) = (LongestDelay(), false)
       forEachHop(of: part, context.engine) { from, to in
         longest.include(finder.delay(from: from, to: to, since: start, context.engine))
@@ -167,11 +167,16 @@ struct LatencyLabeler {
 
   /// Labels the time that faults have added to the links or the disk of `part`.
   private mutating func assignAddedDelays(
-    of part: LatencyPart, _ slowdowns: Slowdowns, _ engine: Engine
+    of part: LatencyPart, _ finder: DelayFinder, _ engine: Engine
   ) {
+    let slowdowns = finder.slowdowns
     if let member = memberWithDisk(in: part) {
-      let wait = RequestWait(.queue(.slowDisk), between: engine.region(of: member))
-      assign(slowdowns.delay(ofDiskAt: member, since: start), of: part, to: wait)
+      let region = engine.region(of: member)
+      let added = slowdowns.delay(ofDiskAt: member, since: start)
+      assign(added, of: part, to: RequestWait(.queue(.slowDisk), between: region))
+      // However slow the disk has become, the values take their own time to write.
+      let writing = added > .zero ? finder.timeOfWriting(at: member, since: start) : .zero
+      assign(writing, of: part, to: RequestWait(.queue(.diskThroughput), between: region))
     }
     var hops: [(from: Int, to: Int)] = []
     forEachHop(of: part, engine) { hops.append(($0, $1)) }
